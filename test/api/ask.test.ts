@@ -67,7 +67,7 @@ describe("ask gives the command's answer", { timeout: 120_000 }, () => {
     expectSameAnswerWhenSaved("capacity vms.csv --quotes quotes.csv", "inventoryCapacity"));
 
   it.each(
-    sampleCases(4, [
+    sampleCases(10, [
       ["run --arch quorum --zones 3 --method monte-carlo --runs 20 --length 2y --rto 1s", "result"],
       ["run --arch single --history outages.csv --since 2024-01-01 --timezone Europe/Berlin --planned", "result"],
       ["run stack.yaml --runs 10", "stack"],

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag release
+
 import { describe, expect, it } from "vitest";
 import { toPlanRequest, unwrapOrThrowScenarioError } from "../../src/api/argumentValidation.js";
 import { evaluatePlan, type PlanChanges, plan, ScenarioError } from "../../src/index.js";
@@ -8,6 +8,7 @@ import { type TaskPool, withTaskPool } from "../../src/kernel/tasks/taskPool.js"
 import { serializeTask } from "../../src/parallel/serializedTask.js";
 import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
 import { conservativeTotalCost } from "../../src/planner/judgment/assessCandidate.js";
+import { sampleCases } from "../sampling.js";
 
 const writeScenario = ({ rto = "2d", rpo, availability, prices, ...needs }: PlanChanges = {}): string =>
   JSON.stringify({
@@ -37,7 +38,7 @@ const CHANGES: readonly PlanChanges[] = [
 describe("evaluatePlan", () => {
   const getShop = lazily(() => evaluatePlan(writeScenario()));
 
-  it.each(CHANGES)("judges %j as a fresh plan does", (changes) => {
+  it.each(sampleCases(4, CHANGES))("judges %j as a fresh plan does", (changes) => {
     const { chosen, requirements } = unwrapOrThrowScenarioError(
       chooseRecommendation(toPlanRequest(writeScenario(changes), {})),
     );
@@ -58,7 +59,7 @@ describe("evaluatePlan", () => {
     };
     await withTaskPool(pool, () => {
       const { judge } = evaluatePlan(writeScenario());
-      for (const changes of CHANGES) judge(changes);
+      for (const changes of CHANGES.slice(0, 4)) judge(changes);
       const count = keys.length;
       judge({ rto: "20m", downtimeCost: "$4000/h", prices: "{like: own-hardware, server: $9000}" });
       expect(keys).toHaveLength(count);

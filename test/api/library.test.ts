@@ -97,7 +97,7 @@ describe("the library functions", () => {
     ]);
   });
 
-  it("plan returns a recommendation", () => {
+  it("plan returns a recommendation", { tags: "deep" }, () => {
     const few = { constraints: { repairContracts: ["next-business-day"], architectures: ["single"] } };
     expect(plan({ needs: few }).recommendation?.candidate.architecture).toBe("single");
   });

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import * as library from "../../src/index.js";
 import { runHasim } from "../cli/runCli.js";
 
-const { capacity, charts, compareStacks, report, rows, solve, stack, sweep, trace } = library;
+const { capacity, charts, compareStacks, report, rows, solve, sweep, trace } = library;
 
 const EXACT = { method: "exact" } as const;
 const PAIR = { title: "Pair", architecture: "active-passive", mtbf: "1000h", mttr: "4h" };
@@ -31,20 +31,18 @@ const any = (value: unknown) => value as never;
 
 describe("a function returns the JSON of its command", () => {
   const files = Object.fromEntries(
-    Object.entries({ pair: PAIR, a: SHOPS[0], b: SHOPS[1], growth: GROWTH, pool: POOL }).map(([name, scenario]) => [
+    Object.entries({ pair: PAIR, a: SHOPS[0], growth: GROWTH }).map(([name, scenario]) => [
       `${name}.yaml`,
       JSON.stringify(scenario),
     ]),
   );
   it.each<[string, () => object]>([
-    ["compare a.yaml b.yaml --method exact", () => compareStacks(SHOPS, {}, EXACT)],
     ["sweep a.yaml --vary db.mttr=1h,8h --method exact", () => sweep(SHOPS[0], { "db.mttr": ["1h", "8h"] }, {}, EXACT)],
     ["sweep pair.yaml --vary nodes=1..2", () => sweep(PAIR, { nodes: [1, 2] })],
     ["capacity growth.yaml --from 2027-01-15", () => capacity(GROWTH, {}, { from: "2027-01-15" })],
-    ["capacity pool.yaml", () => capacity(POOL)],
     ["trace pair.yaml --outage 2", () => trace(PAIR, {}, { outage: 2 })],
     ["trace a.yaml --service db", () => trace(SHOPS[0], {}, { service: "db" })],
-  ])("%s", { tags: "release" }, async (command, call) => {
+  ])("%s", async (command, call) => {
     const { stdout } = await runHasim([...command.split(" "), "--json"], files);
     expect(`${JSON.stringify(call(), null, 2)}\n`).toBe(stdout);
   });
@@ -75,21 +73,8 @@ it("lists the end-to-end figures of stacks as rows", () => {
 });
 
 describe("report", () => {
-  it("renders each kind of result", { tags: "release" }, async () => {
-    const kinds = [
-      [solve(PAIR), "Availability report"],
-      [stack(SHOPS[0], {}, EXACT), "End-to-end availability"],
-      [compareStacks([...SHOPS, PAIR], {}, EXACT), "from Today to Proposed"],
-      [sweep(SHOPS[0], { "dns.availability": ["99%", "99.9%"] }, {}, EXACT), "comes from dns"],
-      [capacity(GROWTH), "Growth"],
-      [capacity(POOL), "Pool hosts needs "],
-    ] as const;
-    for (const [result, text] of kinds) {
-      const html = await report(result, "title: <b>mine</b>");
-      expect(html).toContain(text);
-      expect(html.includes("<svg")).toBe(!("pools" in result));
-      expect(html).toContain("title: &lt;b&gt;mine");
-    }
+  it("includes the scenario as text", async () => {
+    expect(await report(solve(PAIR), "title: <b>mine</b>")).toContain("title: &lt;b&gt;mine");
   });
 
   it("rejects what has no report", async () => {

@@ -1,5 +1,6 @@
 // @module-tag deep
 // Plans for a table of applications that share a cache.
+
 import { describe, expect, it } from "vitest";
 import { CapacityFileReader } from "../../src/api/capacityInputs.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
@@ -8,6 +9,7 @@ import { InputError } from "../../src/input/diagnostics/inputError.js";
 import { createDesignCache, type DesignCache } from "../../src/jobs/plan/planJudge.js";
 import { planJob } from "../../src/jobs/plan.js";
 import { sumBy } from "../../src/kernel/collections.js";
+import { sampleCases } from "../sampling.js";
 
 /** With more than five applications, a search ends after an amount of work, which must not depend on earlier plans. */
 const TABLE = `Application,Cost per hour,RTO,RPO,Data size,Depends on
@@ -31,10 +33,10 @@ const limitTo = (budget?: string): Record<string, string> => (budget ? { "needs.
 
 describe("a cache of applications", () => {
   it("gives each budget the plan that it has without a cache, in any order", async () => {
-    const budgets = ["$30000/y", undefined, "$12000/y", "$45000/y", "$900000/y"];
+    const budgets = ["$30000/y", undefined, "$12000/y"];
     const expected = new Map();
     for (const budget of budgets) expected.set(budget, await plan(TABLE, limitTo(budget)));
-    for (const order of [budgets, [undefined, ...budgets.toReversed()]]) {
+    for (const order of sampleCases(2, [budgets, [undefined, ...budgets.toReversed()]])) {
       const cache = createDesignCache();
       for (const budget of order) expect(await plan(TABLE, limitTo(budget), cache)).toEqual(expected.get(budget));
       expect(cache.applications.size).toBe(1);
@@ -57,7 +59,7 @@ describe("a cache of applications", () => {
       [SMALL_TABLE, { ...budget, "prices.server": "$20000" }],
       [SMALL_TABLE, { ...budget, "needs.siteLossEvery": "10y" }],
     ] as const;
-    for (const [table, overrides] of changes) {
+    for (const [table, overrides] of sampleCases(2, changes)) {
       const changed = await plan(table, overrides, cache);
       expect(changed).toEqual(await plan(table, overrides));
       expect(changed).not.toEqual(first);

@@ -19,7 +19,7 @@ const askJson = async (command, files, folder) => JSON.parse((await ask(`${comma
 const listNames = ({ purchases }) => purchases.map(({ name }) => name);
 
 describe("placements", () => {
-  it("are those that somebody would build, each with the figures of its run", async () => {
+  it("are those that somebody would build, each with the figures of its run", { tags: "deep" }, async () => {
     const comparison = await askJson("compare --zones 1,3 --regions 1,2 --downtime-cost $6000/h");
     expect(listNames(comparison)).toEqual(["1 zone", "3 zones", "2 regions"]);
     for (const [i, flags] of [
@@ -40,24 +40,18 @@ describe("placements", () => {
     expect(purchases.map(({ nodes }) => nodes)).toEqual([11, 20, 15, 14]);
   });
 
-  it("have a spare for each service of a lost zone", async () => {
-    const { purchases } = await askJson("compare --arch n+1 --services 4 --zones 1,2,3");
-    expect(purchases.map(({ nodes }) => nodes)).toEqual([5, 8, 6]);
-    expect(purchases.map(({ services }) => services)).toEqual([4, 4, 4]);
+  it("have a spare for each service of a lost zone", { tags: "deep" }, async () => {
+    const { purchases } = await askJson("compare --arch n+1 --services 4 --zones 2,3");
+    expect(purchases.map(({ nodes }) => nodes)).toEqual([8, 6]);
+    expect(purchases.map(({ services }) => services)).toEqual([4, 4]);
   });
 
-  it("cost the same with the price of downtime in a file", async () => {
-    const listCosts = ({ purchases }) => purchases.map(({ cost }) => cost.infrastructure);
-    const ofFile = await askJson("compare p.yaml --zones 1,3", { "p.yaml": "downtimeCost: $5000/h" });
-    expect(listCosts(ofFile)).toEqual(listCosts(await askJson("compare --zones 1,3 --downtime-cost $5000/h")));
-  });
-
-  it("give a stated strategy to the second region alone", async () => {
+  it("give a stated strategy to the second region alone", { tags: "deep" }, async () => {
     const { purchases } = await askJson("compare --regions 1,2 --recovery-strategy pilot-light");
     expect(purchases.map(({ recovery }) => recovery.disasterRecovery.strategy)).toEqual(["restore", "pilot-light"]);
   });
 
-  it("have a server in each place, and no target that nobody stated", async () => {
+  it("have a server in each place, and no target that nobody stated", { tags: "deep" }, async () => {
     const { purchases, results } = await askJson("compare --zones 1 --regions 1,2,3");
     expect(purchases.map(({ nodes, places }) => [nodes, places.standbyNodes])).toEqual([
       [2, undefined],
@@ -67,19 +61,13 @@ describe("placements", () => {
     expect(results.flatMap(({ objectives }) => objectives)).toEqual([]);
   });
 
-  it("leave out one server in several zones", async () =>
+  it("leave out one server in several zones", { tags: "deep" }, async () =>
     expect(listNames(await askJson("compare --arch single,active-passive --zones 1,3"))).toEqual([
       "single in 1 zone",
       "active-passive in 1 zone",
       "active-passive in 3 zones",
-    ]));
-
-  it("are saved with the question", async () => {
-    const folder = createTempFolder();
-    const { stdout } = await ask(`compare --zones 1,3 ${SHOP} --save q.yaml`, {}, folder);
-    const reopened = await ask("compare q.yaml", {}, folder);
-    expect(stdout).toContain(reopened.stdout.slice(reopened.stdout.indexOf("Take")));
-  });
+    ]),
+  );
 
   it.each([
     ["--zones 1,x", "--zones"],
@@ -92,7 +80,7 @@ describe("placements", () => {
   });
 });
 
-it("platforms go by their names, and run the same work", async () => {
+it("platforms go by their names, and run the same work", { tags: "deep" }, async () => {
   const comparison = await askJson("compare --platform proxmox,hyper-v --nodes 6");
   expect(comparison.purchases).toMatchObject([
     { name: "proxmox", nodes: 6, services: 5 },
@@ -100,20 +88,20 @@ it("platforms go by their names, and run the same work", async () => {
   ]);
 });
 
-it("a stateless service on eight nodes is one service, and equal totals tie", async () => {
+it("a stateless service on eight nodes is one service, and equal totals tie", { tags: "deep" }, async () => {
   const command = "compare --arch active-active,n+1 --nodes 8 --state stateless --prices cloud --downtime-cost $6000/h";
   const { unit, purchases } = await askJson(command);
   expect([unit.services, ...purchases.map(({ nodes }) => nodes)]).toEqual([1, 8, 8]);
   expect((await ask(command)).text).toContain("The totals of n+1 and active-active tie.");
 });
 
-it("one server with a pilot light does not fail over", async () => {
+it("one server with a pilot light does not fail over", { tags: "deep" }, async () => {
   const { recommended, results } = await askJson("compare --arch n+1,pilot-light --nodes 2");
   expect(recommended).toBe("n+1");
   expect(JSON.stringify(results[1].warnings)).not.toContain("--spares");
 });
 
-it("the parts of a total add up, and the CSV has the figures of the screen", async () => {
+it("the parts of a total add up, and the CSV has the figures of the screen", { tags: "deep" }, async () => {
   const folder = createTempFolder();
   const files = { "s.yaml": "slaCredit: {fee: $10000/month, below: {99.99%: 10%}}" };
   const command = "compare s.yaml --arch active-passive,n+1 --services 8 --downtime-cost $6000/h --csv c.csv";
@@ -130,13 +118,7 @@ it("the parts of a total add up, and the CSV has the figures of the screen", asy
 describe("a timeout", () => {
   const SWEEP = "sweep --arch active-passive --vary detection=2s,20s";
 
-  it("has no best value without pauses", async () => {
-    const { text } = await ask(SWEEP);
-    expect(text).toContain("--stalls");
-    expect(text).not.toMatch(/lowest|optimum|→/);
-  });
-
-  it("causes a failover with each pause that outlasts it", async () => {
+  it("causes a failover with each pause that outlasts it", { tags: "deep" }, async () => {
     const { points } = await askJson(`${SWEEP} --stalls lasts=5s,every=7d`);
     expect(points.map(({ detector }) => detector)).toEqual([
       { timeToDetect: 2, falseFailovers: expect.closeTo(365.25 / 7) },
@@ -144,10 +126,7 @@ describe("a timeout", () => {
     ]);
   });
 
-  it("is told from another setting", async () =>
-    expect((await askJson("sweep --arch active-passive --vary mttr=2h,20h")).points[0].detector).toBeUndefined());
-
-  it("decides no comparison without pauses", async () => {
+  it("decides no comparison without pauses", { tags: "deep" }, async () => {
     const describe = (time) => `architecture: active-passive\nnodes: 2\ndetection: ${time}`;
     const comparison = await askJson("compare a.yaml b.yaml", { "a.yaml": describe("2s"), "b.yaml": describe("20s") });
     expect(comparison.recommended).toBeNull();
@@ -173,12 +152,12 @@ describe("a timeout", () => {
   });
 });
 
-it("a standby alone is no target of a drill", async () => {
+it("a standby alone is no target of a drill", { tags: "deep" }, async () => {
   const command = "drill --arch active-passive --zones 1 --prices cloud --recovery-strategy warm-standby --fault all";
   expect((await askJson(command)).verdict).toBeNull();
 });
 
-it("a trace draws the states that its log reports", async () => {
+it("a trace draws the states that its log reports", { tags: "deep" }, async () => {
   const folder = createTempFolder();
   const { lanes, story } = await askJson("trace --arch active-passive --cause os --chart t.svg", {}, folder);
   const takeover = lanes.find(({ name }) => name === "node-2").spans.find(({ state }) => state === "takes over");

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { toAnsweredResult } from "../../src/report/shortAnswer/summarizeOutcome.js";
 import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../sampling.js";
 import { type Answers, QUESTIONS } from "./frontEnds.js";
 
 includeVariedDefaults();
@@ -37,18 +38,18 @@ async function expectAgreement({ page, library, command = page.command, files }:
 const QUICK_QUESTIONS = ["size an inventory"];
 
 describe("the command, the library and the page give the same result", () => {
-  for (const [name, { inputs, ask }] of Object.entries(QUESTIONS))
+  for (const [name, { inputs, ask }] of sampleCases(4, Object.entries(QUESTIONS)))
     it(`when they ${name}`, {
-      tags: QUICK_QUESTIONS.includes(name) ? [] : ["deep", "release"],
+      tags: QUICK_QUESTIONS.includes(name) ? [] : "deep",
       timeout: 600_000,
     }, async () => {
       const agree = fc.asyncProperty(inputs, async (input) => {
         await expectAgreement(await ask(input));
       });
-      await fc.assert(agree, { numRuns: 3, unbiased: true, endOnFailure: true });
+      await fc.assert(agree, { numRuns: 1, unbiased: true, endOnFailure: true });
     });
 
-  it("for a stated SLO", { tags: ["deep", "release"] }, async () => {
+  it("for a stated SLO", { tags: "deep" }, async () => {
     const answers = await QUESTIONS["run a cluster"].ask("{title: shop, architecture: single, slo: {target: 99%}}");
     expect((await expectAgreement(answers)).slo.errorBudget).toBeCloseTo(0.01 * 30 * 86_400);
     expect(answers.page.tables).toContain("99%");

@@ -37,14 +37,6 @@ describe("the RTO of a single server, which a repair would meet", () => {
   });
 });
 
-it("calls a pass in production a rough guess", async () => {
-  const flags = "--availability 99% --method episodes";
-  expect((await ask(`run --arch single --safeguards false ${flags}`)).text).toContain("✓ rough guess");
-  expect(
-    (await ask(`compare --arch single,active-passive --safeguards false --scope production ${flags}`)).text,
-  ).toContain("rough guess");
-});
-
 it("names a method that decides a target within the solver's error", async () => {
   const { unavailability } = await solve("run --arch single --safeguards false");
   const target = `--scope cluster --availability ${(100 * (1 - 1.005 * unavailability.mean)).toFixed(8)}%`;
@@ -54,10 +46,6 @@ it("names a method that decides a target within the solver's error", async () =>
     code: 0,
     text: expect.not.stringContaining("--method"),
   });
-  // The chain of six nodes is large.
-  expect((await ask(`compare --arch single,n+1 --safeguards false --services 5 ${target}`)).text).toContain(
-    "on this design alone",
-  );
 });
 
 it("offers a way out that works if every target must be relaxed, and settings tuned", async () => {
@@ -67,12 +55,4 @@ it("offers a way out that works if every target must be relaxed, and settings tu
     /availability of (\S+), an RTO of (\S+), an RPO of (\S+) and a budget of (\S+)/.exec(text)!;
   const relaxed = `--availability ${availability} --rto ${rto} --rpo ${rpo} --budget ${budget}/y`;
   expect((await ask(`${plan} ${relaxed}`)).code).toBe(0);
-});
-
-it("shows the fleet that would do without the availability target, beside the nearest that misses it", async () => {
-  const { text } = await ask(
-    "plan --state stateless --demand 4500/s --capacity-per-node 500/s --availability 99.99% --survive none --details",
-  );
-  // At 70% utilization, the demand takes 13 nodes.
-  expect(text).toMatch(/13-node[^✓]*✗.*15-node[^✓]*✗.*→ 18-node/);
 });

@@ -30,7 +30,7 @@ describe("a doubt that changes the answer", () => {
   const plan = ["plan", ...SITE, "--rto", "8h"];
   const tiered = ["plan", ...SITE, "--tiers", "tiers.csv"];
 
-  it("is inconclusive, with both figures, and passes no tier", async () => {
+  it("is inconclusive, with both figures, and passes no tier", { tags: "deep" }, async () => {
     const { code, warnings, disasterRecovery, failureTable } = await ask(plan, LUN);
     expect(code).toBe(1);
     expect(warnings[0]).toMatchObject({
@@ -46,35 +46,48 @@ describe("a doubt that changes the answer", () => {
     expect(new Set(judged.map(({ verdict }) => verdict))).toEqual(new Set(["inconclusive"]));
   });
 
-  it.each(
-    sampleCases(2, [
-      ["further disks", ["capacity", ...HOST], LUN],
-      ["disks in a remark", plan, `${VM},Notes\nerp,8,64,100,plus an 8 TB LUN\nwww,2,8,60,public`],
-      ["disks without a unit", plan, `${VM},NAS\nerp,8,64,100,8000\nwww,2,8,60,0`],
-      ["a second disk", plan, `${VM},Storage (GB)\nerp,8,64,2500,2400\nwww,2,8,60,20`],
-      ["the number of disks", plan, "VM,vCPUs,RAM (GB),Disk size (GB),Disks\nerp,8,64,1000,8\nwww,2,8,60,1"],
-      ["a count", ["capacity", ...HOST], `${VM},Antal\nerp,8,64,100,3\nwww,2,8,60,90`],
-      ["a count with a sign", ["capacity", ...HOST], `${VM},HA\nerp,8,64,100,x3\nwww,2,8,60,x90`],
-      ["a column for each group", tiered, GROUPED],
-      [
-        "a column that a rule tests",
-        tiered,
-        GROUPED.replace("Tier", "Team").replace(/^\d/gm, "team $&"),
-        TIERS.replace("1,,", "1,Team=team 1,"),
-      ],
-      ["targets for each group", tiered, `${VM}\nerp,8,32,200\nsql,8,64,3000`, "System,RTO\nerp,4h\nsql,"],
-      ["a second list", plan, `${VM},,${VM}\nerp,8,64,100,,sql,4,16,8000\nwww,2,8,60,,,,,`],
-    ]),
-  )("about %s is settled by either of its flags", { tags: "deep" }, async (_, args, vms, tiers?) => {
-    const { code, warnings } = await ask(args, vms, tiers);
-    expect([code, warnings[0].code]).toEqual([1, "requirement-not-checked"]);
-    const settled = await Promise.all(
-      listChoices(warnings[0]).map((choice) => ask([...args, "--columns", choice], vms, tiers)),
-    );
-    expect(new Set(settled.map((one) => one.code))).toEqual(new Set([0]));
-    const costs = settled.map((one) => one.purchase?.totalCost ?? one.disasterRecovery.costPerYear);
-    expect(costs[0]).toBeGreaterThan(costs.at(-1));
-  });
+  const DOUBTS = [
+    ["further disks", ["capacity", ...HOST], LUN],
+    ["disks in a remark", plan, `${VM},Notes\nerp,8,64,100,plus an 8 TB LUN\nwww,2,8,60,public`],
+    ["disks without a unit", plan, `${VM},NAS\nerp,8,64,100,8000\nwww,2,8,60,0`],
+    ["a second disk", plan, `${VM},Storage (GB)\nerp,8,64,2500,2400\nwww,2,8,60,20`],
+    ["the number of disks", plan, "VM,vCPUs,RAM (GB),Disk size (GB),Disks\nerp,8,64,1000,8\nwww,2,8,60,1"],
+    ["a count", ["capacity", ...HOST], `${VM},Antal\nerp,8,64,100,3\nwww,2,8,60,90`],
+    ["a count with a sign", ["capacity", ...HOST], `${VM},HA\nerp,8,64,100,x3\nwww,2,8,60,x90`],
+    ["a column for each group", tiered, GROUPED],
+    [
+      "a column that a rule tests",
+      tiered,
+      GROUPED.replace("Tier", "Team").replace(/^\d/gm, "team $&"),
+      TIERS.replace("1,,", "1,Team=team 1,"),
+    ],
+    ["targets for each group", tiered, `${VM}\nerp,8,32,200\nsql,8,64,3000`, "System,RTO\nerp,4h\nsql,"],
+    ["a second list", plan, `${VM},,${VM}\nerp,8,64,100,,sql,4,16,8000\nwww,2,8,60,,,,,`],
+  ];
+
+  it.each(DOUBTS.filter(([, args]) => args !== tiered))(
+    "about %s gives the table another reading",
+    async (_, __, vms) => {
+      expect(await parseCapacityFile({ name: "vms.csv", bytes: Buffer.from(vms) })).toHaveProperty(
+        "otherReading.contents",
+      );
+    },
+  );
+
+  it.each(sampleCases(7, DOUBTS))(
+    "about %s is settled by either of its flags",
+    { tags: "deep" },
+    async (_, args, vms, tiers?) => {
+      const { code, warnings } = await ask(args, vms, tiers);
+      expect([code, warnings[0].code]).toEqual([1, "requirement-not-checked"]);
+      const settled = await Promise.all(
+        listChoices(warnings[0]).map((choice) => ask([...args, "--columns", choice], vms, tiers)),
+      );
+      expect(new Set(settled.map((one) => one.code))).toEqual(new Set([0]));
+      const costs = settled.map((one) => one.purchase?.totalCost ?? one.disasterRecovery.costPerYear);
+      expect(costs[0]).toBeGreaterThan(costs.at(-1));
+    },
+  );
 
   it.each([
     ["large counts", `${VM},Headcount\na,2,8,60,400\nb,4,16,80,650`, [1050, 13_600, 76_000]],
@@ -114,7 +127,6 @@ describe("a doubt that changes the answer", () => {
       askPage("site", { "restore-rate": "200MB/s" }, { "vms.csv": vms, "tiers.csv": tiers });
     const form = { cores: "32", memory: "256GB", price: "$20k" };
     const answers = [
-      await recover(GROUPED, TIERS),
       await recover(`${VM}\nerp,8,32,200\nsql,8,64,3000`, "System,RTO\nerp,4h\nsql,"),
       await askPage("inventory", form, { "vms.csv": `${VM},Antal\nwww,2,8,60,90` }),
     ];

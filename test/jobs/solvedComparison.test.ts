@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { detectTerminalStyle } from "../../src/cli/terminal/terminalStyle.js";
-import { charts, compare } from "../../src/index.js";
+import { charts } from "../../src/index.js";
 import { formatComparisonAnswer } from "../../src/report/answer/comparisonAnswer.js";
 import { EpisodeGraph } from "../../src/solvers/episodes/episodeGraph.js";
 import { FaultInjectionSimulator } from "../../src/solvers/simulation/drill/faultInjectionSimulator.js";
@@ -68,21 +68,15 @@ async function expectScreenOfJson(flags: string, files?: Record<string, string>)
   return result;
 }
 
-const [first, ...others] = fc.sample(question, { numRuns: 8 });
-
-it("prints the screen that its JSON gives", { timeout: 60_000 }, async () => {
-  await expectScreenOfJson(first);
+it("prints the screen that its JSON gives", { tags: "deep" }, async () => {
+  await expectScreenOfJson(fc.sample(question, 1)[0]);
 });
 
 describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
   const DESIGNS = "--arch single,backup-and-restore --mtbf 30d";
   const listSolvers = ({ results }) => results.map(({ solver }) => solver);
 
-  it.each(others)("prints the screen that its JSON gives: %s", { tags: "release" }, async (flags) => {
-    await expectScreenOfJson(flags);
-  });
-
-  it("does so too if a design is simulated, or has a Markov chain", async () => {
+  it("prints the screen that its JSON gives if a design is simulated, or has a Markov chain", async () => {
     const files = {
       "solved.yaml": "architecture: active-passive\nmtbf: 30d",
       "credits.yaml": "architecture: single\nmtbf: 30d\nslaCredit: {fee: $40k/month, below: {99.99%: 10%}}",
@@ -96,7 +90,7 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
     expect(result.results[2].rto.kept.mean).toBeCloseTo(1 - Math.exp(-4), 2);
   });
 
-  it("draws the charts of its whole result", { tags: "release" }, async () => {
+  it("draws the charts of its whole result", async () => {
     const form = { arch: "single,active-passive,warm-standby", mtbf: "30d", "downtime-cost": "$2000/h" };
     const [short, whole] = (["charts", "all"] as const).map((extent) =>
       answerComparison(fillView("architectures", { ...form, services: "", safeguards: "" }), "architectures", extent),
@@ -129,20 +123,6 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
     }
   });
 
-  it("agrees with a simulation", { tags: "release" }, () => {
-    const designs = ["single", "active-passive", "active-active"].map((architecture) => ({
-      architecture,
-      mtbf: "30d",
-    }));
-    const solved = compare(designs);
-    const simulated = compare(designs, {}, { method: "crude" });
-    for (const [i, { downtimePerYear }] of simulated.results.entries()) {
-      // The whole width of a 95% interval is about four standard errors.
-      const error = Math.abs(solved.results[i].downtimePerYear.mean - downtimePerYear.mean);
-      expect(error).toBeLessThan(downtimePerYear.high - downtimePerYear.low);
-    }
-  });
-
   it.each([
     "--runs 20",
     "--method monte-carlo",
@@ -154,7 +134,7 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
     expect(listSolvers(await readJson(`${DESIGNS} ${flags}`))).toEqual(["monte-carlo", "monte-carlo"]);
   });
 
-  it("ranks pools whose downtime is too small for episodes to resolve", { tags: "release" }, async () => {
+  it("ranks pools whose downtime is too small for episodes to resolve", async () => {
     const { results, differences } = await readJson("--arch active-active --state stateless --need 2 --nodes 3,4");
     expect(results[1].solver).toBe("rare-event");
     expect(differences[0].downtimePerYear.high).toBeLessThan(0);

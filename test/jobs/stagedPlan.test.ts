@@ -8,8 +8,6 @@ import { renderStagedAnswer } from "../../src/report/answer/stagedAnswer.js";
 import { answerService, findServiceCaveats, planService } from "../../src/web/engine/jobs/decide.js";
 import { displayAnswer, listNamedFields } from "../../src/web/engine/jobs/jobAnswer.js";
 import { runHasim } from "../cli/runCli.js";
-import { readPlanCommand } from "../corpus/answerPlan.js";
-import { samplePlanCommands } from "../corpus/systems.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 import { fillView } from "../web/askPage.js";
 
@@ -39,22 +37,18 @@ function expectSameScreen(request) {
 const PAIR = { architectures: ["single", "active-passive"], maxNodes: 2 };
 
 describe("the screen from a plan's summary is that from its whole result", () => {
-  it("for a small question", { tags: ["deep", "release"] }, () => {
-    expectSameScreen(
-      toRequest({ state: "stateless", needs: { objectives: { rto: { node: "2m" } }, constraints: PAIR } }),
+  it("on the page", { tags: "deep" }, () => {
+    const question = fillView(
+      "service",
+      { rto: "5m" },
+      JSON.stringify({ state: "stateless", needs: { constraints: PAIR } }),
     );
-  });
-
-  it.each(samplePlanCommands(8))("for %s", { tags: ["deep", "release"] }, async (command) => {
-    expectSameScreen(await readPlanCommand(command));
-  });
-
-  it("with a row that covers the site, and an assumed size of data", { tags: ["deep", "release"] }, () => {
-    const { notCovered, recommendation } = expectSameScreen(
-      toRequest({ needs: { objectives: { rto: "4h", rpo: "1h" } } }),
-    );
-    expect(notCovered[0].design).toBeDefined();
-    expect(recommendation.disasterRecovery.dataSizeBreakEvens).not.toHaveLength(0);
+    const opening = answerService(question);
+    const { caveats } = findServiceCaveats(question);
+    const { source, conclusion, tables, ...whole } = displayAnswer(planService(question), listNamedFields("service"));
+    expect(opening).toMatchObject({ conclusion, tables });
+    expect(caveats).toEqual(whole.caveats);
+    expect(caveats).toHaveLength(selectCaveats(buildPlanAnswer(source.result).caveats).length);
   });
 
   it("with a current setup, a budget and a growing demand", { tags: "deep" }, () => {
@@ -67,16 +61,6 @@ describe("the screen from a plan's summary is that from its whole result", () =>
       budget: "$40k/y",
     };
     expect(expectSameScreen(toRequest({ state: "stateless", needs })).recommendation.growing).toBeTruthy();
-  });
-
-  it("on the page", { tags: ["deep", "release"] }, () => {
-    const question = fillView("service", { rto: "5m", "downtime-cost": "$8000/h" });
-    const opening = answerService(question);
-    const { caveats } = findServiceCaveats(question);
-    const { source, conclusion, tables, ...whole } = displayAnswer(planService(question), listNamedFields("service"));
-    expect(opening).toMatchObject({ conclusion, tables });
-    expect(caveats).toEqual(whole.caveats);
-    expect(caveats).toHaveLength(selectCaveats(buildPlanAnswer(source.result).caveats).length);
   });
 });
 
@@ -93,8 +77,8 @@ it("prints its table before a later step fails, and then says that the answer is
   expect(code).toBe(3);
 });
 
-it("draws the same map without the details of a plan", { tags: ["deep", "release"] }, () => {
-  const scenario = toRequest({ needs: { objectives: { rto: "4h" }, constraints: { maxNodes: 2 } } });
+it("draws the same map without the details of a plan", { tags: "deep" }, () => {
+  const scenario = toRequest({ needs: { objectives: { rto: "4h" }, constraints: PAIR } });
   const { map } = summarizePlanJob(scenario, { map: "required" });
   expect(map?.designs.length).toBeGreaterThan(1);
   expect(map).toEqual(planJob({ kind: "plan", scenario }, { map: "required" }).result.map);

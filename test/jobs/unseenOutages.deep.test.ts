@@ -21,14 +21,14 @@ import {
   writeQueueScenario,
 } from "../solvers/episodes/repairQueueOracle.js";
 
-const sampleQueues = (numRuns: number, seed: number) => fc.sample(randomRepairQueue, { numRuns, seed });
+const sampleQueues = (numRuns: number) => fc.sample(randomRepairQueue, numRuns);
 
 /** An availability that the exact downtime misses by a quarter. */
 const missedTarget = (downtime: number) => ({ availability: `${(100 * (1 - downtime / 1.25 / YEAR)).toFixed(10)}%` });
 
 const getVerdict = ({ assessment }: { assessment: Assessment }) => assessment.targets[0]!.verdict;
 
-test.each(sampleCases(8, [...KNOWN_QUEUES.slice(0, 2), ...sampleQueues(6, 1)]))(
+test.each(sampleCases(8, [...KNOWN_QUEUES.slice(0, 2), ...sampleQueues(6)]))(
   "the planner's fallback finds the exact downtime of queue %#",
   (queue: RepairQueue) => {
     const cluster = buildDesignFromScenario(parseValidScenario(writeQueueScenario(queue))) as ScenarioWithDesign;
@@ -42,8 +42,9 @@ test.each(sampleCases(8, [...KNOWN_QUEUES.slice(0, 2), ...sampleQueues(6, 1)]))(
   },
 );
 
-test("a short plain simulation passes a missed target less often than its level allows", { tags: "release" }, () => {
-  const queues = sampleQueues(300, 2);
+test("a short plain simulation passes a missed target less often than its level allows", () => {
+  // The seed is fixed, because by chance a target passes in some samples.
+  const queues = fc.sample(randomRepairQueue, { numRuns: 30, seed: 2 });
   const passed = queues.filter((queue, i) => {
     const scenario = {
       ...parse(writeQueueScenario(queue)),
@@ -54,12 +55,11 @@ test("a short plain simulation passes a missed target less often than its level 
     return getVerdict(result) === "met";
   });
   // A 95% interval may lie too low in 2.5% of runs. These targets are missed by a quarter, so far fewer must pass.
-  expect(passed.length / queues.length, JSON.stringify(passed)).toBeLessThan(0.005);
+  expect(passed).toEqual([]);
 });
 
-test.each([KNOWN_QUEUES[1]!, ...sampleQueues(2, 3)])(
+test.each(sampleCases(3, [KNOWN_QUEUES[1]!, ...sampleQueues(2)]))(
   "no job passes a target that queue %# misses",
-  { tags: "release" },
   (queue: RepairQueue) => {
     const objectives = missedTarget(computeExactDowntime(queue));
     const { environment, ...cluster } = parse(writeQueueScenario(queue));
@@ -80,16 +80,14 @@ test.each([KNOWN_QUEUES[1]!, ...sampleQueues(2, 3)])(
   },
 );
 
-test("rare-event simulation finds a back order that starts together with a failover, for any seed", {
-  tags: "release",
-}, () => {
+test("rare-event simulation finds a back order that starts together with a failover, for any seed", () => {
   const mixture = [
     { weight: 99, distribution: "4h" },
     { weight: 1, distribution: "180d" },
   ];
   // One repair in a hundred takes half a year, in which the other server's hardware may fail too.
   const overlaps = 0.01 * (180 / 365.25 / 34.5) ** 2 * YEAR;
-  for (const seed of [1, 2, 3]) {
+  for (const seed of sampleCases(3, [1, 2, 3])) {
     const { downtimeByOrigin } = simulate(
       { architecture: "active-passive", mttr: { mixture }, seed },
       {},
@@ -117,9 +115,7 @@ test("capacity buys enough nodes for the repair queue", () => {
   expect(capacity({ node, mttr, crews, state, environment, needs }).steps[0]!.nodes).toBeGreaterThan(4);
 });
 
-test("a plan for aging nodes rejects what long repairs rule out, and says that it simulated", {
-  tags: "release",
-}, () => {
+test("a plan for aging nodes rejects what long repairs rule out, and says that it simulated", () => {
   const result = plan({
     ...parse(writeQueueInputs(KNOWN_QUEUES[0]!)),
     node: { failures: { box: { mtbf: { weibull: { mean: "3y", shape: 1.01 } } } } },

@@ -17,7 +17,7 @@ describe("the library varies the defaults", () => {
     });
   });
 
-  it("on worker threads too", { tags: ["deep", "release"] }, async () => {
+  it("on worker threads too", { tags: "deep" }, async () => {
     const options = { varyDefaults: true };
     expect(await solveAsync(SERVER, {}, options, { workers: 1 })).toEqual(solve(SERVER, {}, options));
   });

@@ -85,15 +85,13 @@ it("a task that fails on a worker is rerun here, and throws its error here", asy
   await expect(squares(new TaskDispatcher([fakeExecutor(() => [undefined])]), [1, -1])).rejects.toThrow(RangeError);
 });
 
-it("a task that is claimed and never answered is run here", { tags: "release" }, async () => {
+it("a task that is claimed and never answered is run here", async () => {
   const pool = new TaskDispatcher([fakeExecutor((job) => (job.id === 1 ? [] : [correctResult(job)]))]);
   expect(await squares(pool)).toEqual([1, 4, 9]);
   expect(pool.counts).toMatchObject({ here: 1, elsewhere: 2 });
 });
 
-it("worker threads know every task and recipe, because the registering module loads them all", {
-  tags: "release",
-}, () => {
+it("worker threads know every task and recipe, because the registering module loads them all", () => {
   const sources = readdirSync("src", { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".ts"));
   const made = sources.flatMap((file) =>
     [

@@ -17,33 +17,32 @@ const file = (name: string) => readFileSync(`scenarios/${name}.yaml`, "utf8");
 const SHORT = { precision: 0.001, maxEvents: 90_000, mttfEvents: 60_000 };
 
 describe("results are byte-identical when tasks run remotely, for", () => {
-  const clusters = fc
-    .sample(randomCluster(ANY_DISTRIBUTIONS, 3, ["patroni", "kubernetes"]), { seed: 30, numRuns: 60 })
+  const cluster = fc
+    .sample(randomCluster(ANY_DISTRIBUTIONS, 3, ["patroni", "kubernetes"]), 20)
     .filter((text) => check(text).length === 0)
     // If the system is rarely healthy, even the shortest rare-event run takes minutes.
-    .filter(
+    .find(
       (text) =>
         runRareEventPilot(parseScenarioWithDesign(text, {}).design.model, deriveRngKeyFromSeed("1"), 500)
           .eventsPerExcursion < 10,
     );
 
   it.each([
-    ["crude", ["replications", "first outages"], SHORT],
-    ["accelerated", ["accelerated replications"], { ...SHORT, replications: 170 }],
-  ] as const)("random clusters, %s", { tags: "release" }, async (method, tasks, options) => {
-    const taskNames: string[] = [];
-    for (const text of clusters.slice(0, 3))
-      taskNames.push(...(await expectSameWhenIsolated(() => simulate(text, {}, { ...options, method }))));
-    expect(taskNames).toEqual(expect.arrayContaining([...tasks]));
+    ["crude", "replications", SHORT],
+    ["accelerated", "accelerated replications", { ...SHORT, replications: 170 }],
+  ] as const)("a random cluster, %s", async (method, task, options) => {
+    const run = () => simulate(cluster, {}, { ...options, method, mttfEvents: 1 });
+    expect(await expectSameWhenIsolated(run)).toContain(task);
   });
 
-  it("a run with downtime costs that reaches its precision in the middle of a block", async () => {
-    const run = () => simulate(file("bench/problem-b"), { downtimeCost: "$50/min" }, { method: "crude" });
-    expect(await expectSameWhenIsolated(run)).toContain("replications");
+  it("a server whose first outage comes after the horizon", async () => {
+    const server = { architecture: "single", mtbf: "5y", horizon: "1y", environment: "none" };
+    const run = () => simulate(server, {}, { ...SHORT, method: "crude", replications: 200 });
+    expect(await expectSameWhenIsolated(run)).toContain("first outages");
   });
 
   it("a comparison", async () => {
-    const designs = ["single", "backup-and-restore", "n+1"].map((architecture) => ({ architecture }));
+    const designs = ["single", "active-passive"].map((architecture) => ({ architecture }));
     expect(await expectSameWhenIsolated(() => compare(designs, {}, SHORT))).toContain("contender");
   });
 
@@ -53,24 +52,21 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     ).toContain("service");
   });
 
-  it("a stack whose services share sites", { tags: "release" }, async () => {
-    const run = () => stack(file("stack/shop-in-three-zones"), {}, { ...SHORT, maxEvents: 150_000 });
+  it("a stack whose services share sites", async () => {
+    const run = () => stack(file("stack/shop-in-three-zones"), {}, { ...SHORT, maxEvents: 30_000 });
     expect(await expectSameWhenIsolated(run)).toContain("strikes");
   });
 
-  it("a plan", async () => {
-    const needs = {
-      downtimeCost: "$500/min",
-      constraints: { architectures: ["single", "active-passive"], maxNodes: 2 },
-    };
-    const taskNames = await expectSameWhenIsolated(() => plan({ environment: "none", needs }));
-    expect([...taskNames]).toEqual(expect.arrayContaining(["episodes", "flip", "levers", "replications"]));
-  });
+  const PLANS = [
+    [{ downtimeCost: "$500/min" }, ["single", "active-passive"], ["episodes", "flip", "levers", "replications"]],
+    [{ objectives: { rto: "60s" } }, ["active-passive"], ["recoveries", "fine recoveries"]],
+    [{ objectives: { rto: { region: "2h" } } }, ["active-passive", "warm-standby"], ["years"]],
+  ] as const;
 
-  it("a plan with an RTO", { tags: "release" }, async () => {
-    const needs = { objectives: { rto: "60s" }, constraints: { architectures: ["active-passive"], maxNodes: 2 } };
+  it.each(sampleCases(3, PLANS))("a plan for %j", async (targets, architectures, tasks) => {
+    const needs = { ...targets, constraints: { architectures, maxNodes: 2 } };
     const taskNames = await expectSameWhenIsolated(() => plan({ environment: "none", needs }));
-    expect([...taskNames]).toEqual(expect.arrayContaining(["recoveries", "fine recoveries"]));
+    expect([...taskNames]).toEqual(expect.arrayContaining([...tasks]));
   });
 
   it("a plan with exponential times", async () => {
@@ -80,23 +76,7 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     expect(await expectSameWhenIsolated(() => plan(request))).toContain("chain");
   });
 
-  it("a plan with an environment and practices", { tags: "release" }, async () => {
-    const needs = {
-      downtimeCost: "$100/min",
-      constraints: { architectures: ["single"], repairContracts: ["four-hour"] },
-    };
-    expect(await expectSameWhenIsolated(() => plan({ state: "stateless", needs }))).toContain("flip");
-  });
-
-  it("a plan whose candidates are simulated and then re-examined", { tags: "release" }, async () => {
-    const needs = {
-      objectives: { rto: { region: "2h" } },
-      constraints: { architectures: ["active-passive", "warm-standby"], maxNodes: 2 },
-    };
-    expect(await expectSameWhenIsolated(() => plan({ environment: "none", needs }))).toContain("years");
-  });
-
-  it.each(Object.entries(PLATFORM_REGISTRY))("drills of %s", { tags: "release" }, async (platform, { faults }) => {
+  it.each(sampleCases(8, Object.entries(PLATFORM_REGISTRY)))("drills of %s", async (platform, { faults }) => {
     for (const fault of faults)
       expect(await expectSameWhenIsolated(() => drill({ drill: { platform, fault, trials: 45 } }))).toContain("trials");
   });

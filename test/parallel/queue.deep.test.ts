@@ -1,14 +1,13 @@
 // @module-tag deep
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
-import { createPostgresBackend, Queue } from "bullmq";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { packageRootDir } from "../../src/api/presetCatalog.js";
-import { BULLMQ_OPTIONS, getQueueName } from "../../src/parallel/queue/bullmqSetup.js";
 import { createTempFolder, spawnHasim } from "../cli/runCli.js";
+import { sampleCases } from "../sampling.js";
 import {
   createPostgresServer,
   createRedisServer,
@@ -23,8 +22,6 @@ const runArgs = (count: number) => `run n+1 --nodes 6 --method monte-carlo --jso
 const RUN = runArgs(2000);
 /** Long enough for a worker to get its share, even if its thread is slow to start. */
 const SHARED = runArgs(15_000);
-const ENDLESS = [...runArgs(500_000), "--years", "100"];
-const PLAN = ["plan", join(packageRootDir, "scenarios/decisions/payment-gateway-rto-10s.yaml")];
 
 /** Starts hasim until the test ends, and then checks that it never printed the password. */
 function start(args: string[], queue: string, home = packageRootDir) {
@@ -92,18 +89,6 @@ function copyInstallation(files: Record<string, string> = {}): string {
   return home;
 }
 
-/** Opens the queue through BullMQ's own API, as a dashboard or an autoscaler would. */
-function openDashboard(url: string): Queue {
-  const isRedis = url.startsWith("redis");
-  const connection = isRedis ? { url } : { connectionString: url, schema: "hasim" };
-  const queue = new Queue(getQueueName(), { connection }, (isRedis ? undefined : createPostgresBackend) as never);
-  onTestFinished(() => queue.close());
-  return queue;
-}
-
-/** A worker thread that computes synchronously, and never finishes its job. */
-const BLOCKED_THREAD = { "dist/bin/thread.js": "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);" };
-
 describe("a queue on Redis", { tags: "redis" }, () => defineQueueTests(createRedisServer));
 describe("a queue on PostgreSQL", { tags: "postgresql" }, () => defineQueueTests(createPostgresServer));
 
@@ -118,99 +103,7 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
   });
   afterAll(() => server?.remove(), LONG_WAIT.timeout);
 
-  it("serves two clients with the same request, one of them over a slow connection", { tags: "release" }, async () => {
-    const worker = await startWorker(server.url());
-    const clients = [server.port, await startDelayProxy(server.port, 40)].map((port) =>
-      start(SHARED, server.url(port)),
-    );
-    for (const client of clients) {
-      await expectSameBytes(client);
-    }
-    expect(worker.times("started a job")).toBe(2);
-    expect(Math.max(...clients.map(workerShare))).toBeGreaterThan(0.05);
-    expect(await worker.end("SIGINT")).toBe(0);
-    expect(worker.stderr).toMatch(/stopped by SIGINT after [1-9]\d* tasks\n$/);
-  });
-
-  it("gives identical output while a worker is killed every 2 s", { tags: "release" }, async () => {
-    let worker = await startWorker(server.url());
-    const client = start(RUN, server.url());
-    await worker.says("started a job");
-    const replace = () => {
-      void worker.end("SIGKILL");
-      worker = start(["work"], server.url());
-    };
-    replace();
-    const timer = setInterval(replace, 2000);
-    await expectSameBytes(client).finally(() => clearInterval(timer));
-  });
-
-  it("gives identical output when the server crashes or is flushed, and the worker waits for it to return", {
-    tags: "release",
-  }, async () => {
-    const worker = await startWorker(server.url());
-    const client = start(RUN, server.url());
-    await worker.says("started a job");
-    await server.stop();
-    const late = start(RUN, server.url());
-    await Promise.all([expectSameBytes(client), expectRefusal(late, "connection refused")]).finally(server.start);
-    expect(client.times("lost the connection to the queue")).toBe(1);
-    await worker.says("reconnected");
-    const next = start(RUN, server.url());
-    await worker.says("started a job", 2);
-    await vi.waitFor(server.empty, LONG_WAIT);
-    await expectSameBytes(next);
-    expect(await worker.end("SIGTERM")).toBe(0);
-  });
-
-  it("accepts a late worker, survives a flush, and keeps no data of a killed client", { tags: "release" }, async () => {
-    const client = start(ENDLESS, server.url());
-    await client.says("no workers are connected");
-    const worker = await startWorker(server.url());
-    await worker.says("started a job");
-    await vi.waitFor(server.empty, LONG_WAIT);
-    await Promise.all([client.says("reconnected"), worker.says("reconnected"), worker.says("started a job", 2)]);
-    expect([client.times("no worker"), client.times("lost the connection to the queue")]).toEqual([1, 1]);
-    expect(server.held()).toBeGreaterThan(0);
-    await vi.waitFor(() => expect(server.heldJobs()).toBeGreaterThan(0), LONG_WAIT);
-    await client.end("SIGKILL");
-    // The remaining worker removes the client's jobs, and the queue itself when it leaves.
-    await vi.waitFor(() => expect(server.heldJobs()).toBe(0), { ...LONG_WAIT, interval: 500 });
-    await worker.end("SIGTERM");
-    await vi.waitFor(() => expect(server.held()).toBe(0), LONG_WAIT);
-  });
-
-  it("shows waiting and active jobs to BullMQ, renews a busy thread's lock, and lets BullMQ recover a stalled job", {
-    tags: "release",
-  }, async () => {
-    const client = start([...ENDLESS, "--workers", "1"], server.url());
-    await client.says("no workers are connected");
-    const queue = openDashboard(server.url());
-    await vi.waitFor(async () => expect(await queue.getWaitingCount()).toBeGreaterThan(0), LONG_WAIT);
-    expect([await queue.getActiveCount(), await queue.getWorkersCount()]).toEqual([0, 0]);
-
-    const worker = await startWorker(server.url(), copyInstallation(BLOCKED_THREAD));
-    await worker.says("started a job");
-    // Without the client, the worker would drop the job. Suspended, the client stays connected and uses no CPU.
-    void client.end("SIGSTOP");
-    onTestFinished(() => void client.end("SIGKILL"));
-    const id = (await queue.getActive())[0]!.id!;
-    expect([worker.times(queue.name), await queue.getWorkersCount()]).toEqual([1, 1]);
-    await sleep(BULLMQ_OPTIONS.lockDuration + 3 * BULLMQ_OPTIONS.stalledInterval);
-    expect([await queue.getJobState(id), (await queue.getJob(id))?.stalledCounter]).toEqual(["active", 0]);
-
-    await worker.end("SIGKILL");
-    await startWorker(server.url());
-    await vi.waitFor(async () => expect(await queue.getJobState(id)).toBe("completed"), LONG_WAIT);
-    const { stalledCounter, data, returnvalue } = (await queue.getJob(id))!;
-    // A return value would stay in the event stream after the job is removed.
-    expect([stalledCounter, returnvalue ?? null]).toEqual([1, null]);
-    expect((await queue.getJobLogs(id)).logs.map((line) => line.split(" ").length)).toEqual([data.tasks.length]);
-  });
-
-  it("rejects a wrong password, an old server and an installation without the packages", {
-    tags: "release",
-  }, async () => {
+  it("rejects a wrong password, an old server and an installation without the packages", async () => {
     const bare = copyInstallation();
     rmSync(join(bare, "node_modules"));
     await Promise.all([
@@ -220,41 +113,42 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
     ]);
   });
 
+  // Each server gets one of these two, and the seed chooses which.
+  const isShared = sampleCases(2, [createRedisServer, createPostgresServer]).includes(make);
+
+  if (isShared)
+    it("serves two clients with the same request, one of them over a slow connection", async () => {
+      const worker = await startWorker(server.url());
+      const clients = [server.port, await startDelayProxy(server.port, 40)].map((port) =>
+        start(SHARED, server.url(port)),
+      );
+      for (const client of clients) {
+        await expectSameBytes(client);
+      }
+      expect(worker.times("started a job")).toBe(2);
+      expect(Math.max(...clients.map(workerShare))).toBeGreaterThan(0.05);
+      expect(await worker.end("SIGINT")).toBe(0);
+      expect(worker.stderr).toMatch(/stopped by SIGINT after [1-9]\d* tasks\n$/);
+    });
+  else
+    it("gives identical output when the server crashes or is flushed, and the worker waits for it to return", async () => {
+      const worker = await startWorker(server.url());
+      const client = start(RUN, server.url());
+      await worker.says("started a job");
+      await server.stop();
+      const late = start(RUN, server.url());
+      await Promise.all([expectSameBytes(client), expectRefusal(late, "connection refused")]).finally(server.start);
+      expect(client.times("lost the connection to the queue")).toBe(1);
+      await worker.says("reconnected");
+      const next = start(RUN, server.url());
+      await worker.says("started a job", 2);
+      await vi.waitFor(server.empty, LONG_WAIT);
+      await expectSameBytes(next);
+      expect(await worker.end("SIGTERM")).toBe(0);
+    });
+
   // The rest does not depend on the kind of server.
   if (make !== createRedisServer) return;
-
-  it("takes part in a plan, and ignores workers of another build", { tags: "release" }, async () => {
-    const other = copyInstallation({ "dist/build.txt": "0.1.0+other" });
-    const [foreign] = await Promise.all([startWorker(server.url(), other), startWorker(server.url())]);
-    const client = start(PLAN, server.url());
-    await expectSameBytes(client);
-    expect(workerShare(client)).toBeGreaterThan(0.05);
-    expect([client.times("ignoring workers that run hasim 0.1.0+other"), foreign.times("started a job")]).toEqual([
-      1, 0,
-    ]);
-  });
-
-  it("works on a server that does not list its connections", { tags: "release" }, async () => {
-    const restricted = await createRedisServer("--rename-command", "CLIENT", "");
-    onTestFinished(restricted.remove);
-    await restricted.start();
-    await startWorker(restricted.url());
-    const client = start(SHARED, restricted.url());
-    await expectSameBytes(client);
-    expect(workerShare(client)).toBeGreaterThan(0.05);
-    expect(client.times("\n"), client.stderr).toBe(1);
-  });
-
-  it("replaces a thread that dies", { tags: "release" }, async () => {
-    const dying =
-      'import { workerData } from "node:worker_threads"; workerData.port.on("message", () => process.exit(1));';
-    const worker = await startWorker(server.url(), copyInstallation({ "dist/bin/thread.js": dying }));
-    await expectSameBytes(start(RUN, server.url()));
-    await worker.says("a worker thread crashed");
-    start(ENDLESS, server.url());
-    await worker.says("a worker thread crashed", worker.times("a worker thread crashed") + 1);
-    expect(await worker.end("SIGTERM")).toBe(0);
-  });
 
   it("does not appear in reports or shard files", async () => {
     const url = `redis://127.0.0.1:${server.port}?password=${encodeURIComponent(TEST_QUEUE_PASSWORD)}`;

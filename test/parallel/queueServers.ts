@@ -46,10 +46,6 @@ export interface TestQueueServer {
   stop(): Promise<void>;
   remove(): Promise<void>;
   empty(): void;
-  /** Returns the number of keys or rows stored. */
-  held(): number;
-  /** Returns the number of jobs stored, read without BullMQ. */
-  heldJobs(): number;
   /** Rewrites a response as an old server version would give it. */
   aged(text: string): string;
 }
@@ -76,19 +72,16 @@ function daemon(
 const output = (name: string, args: string[], options = {}): string =>
   execFileSync(findExecutable(name)!, args, { encoding: "utf8", stdio: "pipe", ...options });
 
-/** @param settings further arguments of redis-server. */
-export async function createRedisServer(...settings: string[]): Promise<TestQueueServer> {
+export async function createRedisServer(): Promise<TestQueueServer> {
   const port = await findFreePort();
   const query = (command: string) =>
     output("redis-cli", ["-h", HOST, "-p", `${port}`, "-a", TEST_QUEUE_PASSWORD, ...command.split(" ")]);
-  const args = ["--bind", HOST, "--port", `${port}`, "--requirepass", TEST_QUEUE_PASSWORD, "--save", "", ...settings];
+  const args = ["--bind", HOST, "--port", `${port}`, "--requirepass", TEST_QUEUE_PASSWORD, "--save", ""];
   return {
     ...daemon("redis-server", args, { cwd: createTempFolder() }, "SIGKILL", () => query("ping")),
     port,
     url: (at = port, password = TEST_QUEUE_PASSWORD) => `redis://:${encodeURIComponent(password)}@${HOST}:${at}`,
     empty: () => query("flushall"),
-    held: () => Number(query("dbsize")),
-    heldJobs: () => query("keys bull:*").match(/:\w{8}-\d+$/gm)?.length ?? 0,
     aged: (text) => text.replace(/(redis|valkey)_version:\d\.\d/g, "$1_version:6.0"),
   };
 }
@@ -106,14 +99,11 @@ export async function createPostgresServer(): Promise<TestQueueServer> {
     `postgres://team:${encodeURIComponent(password)}@${HOST}:${at}/postgres`;
   const query = (sql: string) => output("psql", ["-XAtc", sql, url()]);
   const args = ["-D", "data", "-h", HOST, "-p", `${port}`, "-k", "", "-F"];
-  const counts = ["job", "job_log", "event", "meta"].map((table) => `(select count(*) from hasim.${table})`);
   return {
     ...daemon("postgres", args, options, "SIGQUIT", () => query("select")),
     port,
     url,
     empty: () => query("drop schema if exists hasim cascade"),
-    held: () => Number(query(`select ${counts.join(" + ")}`)),
-    heldJobs: () => Number(query("select count(*) from hasim.job")),
     aged: (text) => (text.includes("num") ? text.replace(/\d\d(00\d\d)/, "12$1") : text),
   };
 }

@@ -130,7 +130,7 @@ it("two faults at once are one outage", async () => {
 
 it("a latency on GPU hosts needs the time of a request", async () => {
   const run = (requests) =>
-    ask("run s.yaml --host gpus=4", {
+    ask("run s.yaml --host gpus=4 --method monte-carlo --runs 20", {
       architecture: "active-active",
       nodes: 7,
       service: { demand: "420/s", capacityPerNode: "95/s" },

@@ -20,6 +20,7 @@ import { stackPlanResultSchema } from "../../../src/results/stackPlanResultSchem
 import { stackSweepResultSchema, sweepResultSchema } from "../../../src/results/sweepResultSchema.js";
 import { readFiles } from "../../released/releaseFolders.mjs";
 import { PLAN_SOURCES, readStoredPlan } from "../../report/storedPlans.js";
+import { sampleCases } from "../../sampling.js";
 import { withCurrentKeys } from "./currentKeys.js";
 import { readStored, STORED_RESULTS } from "./storedResults.js";
 
@@ -42,6 +43,14 @@ it("the stored results cover every kind", () => {
   expect(new Set(STORED_RESULTS.map(({ kind }) => kind))).toEqual(new Set(Object.keys(SCHEMAS)));
 });
 
+/** Drawing is slow, so it takes the oldest result of each kind, and a sample of the others. */
+const DRAWN = new Set(
+  [
+    ...STORED_RESULTS.filter((one) => one === STORED_RESULTS.find(({ kind }) => kind === one.kind)),
+    ...sampleCases(8, STORED_RESULTS),
+  ].map(({ stored }) => stored),
+);
+
 describe.each(STORED_RESULTS)("what $release stored from $source", ({ kind, stored }) => {
   it("migrates to the current schema with all its content, and a second time changes nothing", () => {
     const given = structuredClone(stored);
@@ -52,7 +61,7 @@ describe.each(STORED_RESULTS)("what $release stored from $source", ({ kind, stor
     expect(migrateResult(kind, migrated)).toStrictEqual(migrated);
   });
 
-  if (kind !== "review")
+  if (kind !== "review" && DRAWN.has(stored))
     it("opens as a report and as a chart", { tags: "deep" }, async () => {
       const [main] = Object.values(charts(stored));
       expect(main).toBeDefined();
@@ -78,7 +87,7 @@ it("the sizes of a pool open without a purchase and an assessment, as 0.3.0 stor
 });
 
 describe("a result in the current format stays as it is", () => {
-  it("a cluster and a stack", () => {
+  it("a cluster and a stack", { tags: "deep" }, () => {
     const cluster = solve({ architecture: "single" });
     expect(migrateResult("result", cluster)).toEqual(cluster);
     const services = stack({ stack: { services: { db: { architecture: "single" } } } }, {}, { method: "exact" });
@@ -141,7 +150,10 @@ it("a saved check gets the current keys, in the paths of its values and within t
 });
 
 describe("a migration invents no pass", () => {
-  it.each(STORED_RESULTS.filter(({ kind }) => kind === "plan"))("in $source of $release", ({ stored }) => {
+  // Since 0.9.0, a plan stores its verdicts instead of `feasible`.
+  it.each(
+    STORED_RESULTS.filter(({ kind, stored }) => kind === "plan" && JSON.stringify(stored).includes('"feasible":')),
+  )("in $source of $release", ({ stored }) => {
     const { candidates, options, comparison } = migrateResult("plan", stored);
     for (const { verdict, feasible } of [...candidates, ...options]) if (verdict === "met") expect(feasible).toBe(true);
     for (const { verdict, verdicts } of comparison?.rows ?? [])
