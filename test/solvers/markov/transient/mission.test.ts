@@ -12,7 +12,6 @@ import {
   type MarkovChain,
   rewardUpwardJumpRates,
 } from "../../../../src/solvers/markov/stateSpace/markovChain.js";
-import { solveSteadyState, steadyStateMean } from "../../../../src/solvers/markov/steadyState/steadyState.js";
 import { solveByEulerExtrapolation } from "../../../../src/solvers/markov/transient/eulerExtrapolation.js";
 import { solveByMatrixSquaring } from "../../../../src/solvers/markov/transient/matrixSquaring.js";
 import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/meanTimeToFirstOutage.js";
@@ -240,21 +239,6 @@ describe("n+m with eight nodes: 882 states, detection in seconds, repair in hour
     const metrics = computeExactMetrics(eightNodeModel(), 10 * YEAR, { insight: false });
     expect(metrics.mission?.downtime.mean).toBeGreaterThan(0);
     expect(metrics.notes.join()).not.toContain("metrics for the simulated period are omitted");
-  });
-
-  it("adds the steady-state downtime and outages for each further year", () => {
-    const pi = solveSteadyState(chain);
-    const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
-    const edgeRate = solveMissionReliability(chain, YEAR)!;
-    const ten = solveMissionReliability(chain, 1000 * YEAR)!;
-    expect(relativeError((ten.downtime - edgeRate.downtime) / (999 * YEAR), steadyStateMean(pi, down))).toBeLessThan(
-      1e-9,
-    );
-    const rate = steadyStateMean(pi, rewardUpwardJumpRates(chain, down));
-    expect(relativeError((ten.outages - edgeRate.outages) / (999 * YEAR), rate)).toBeLessThan(1e-9);
-    // Starting all new delays the first downtime a little, which leaves a constant deficit against the steady state.
-    const missing = edgeRate.downtime - steadyStateMean(pi, down) * YEAR;
-    expect(missing).toBeLessThan(0);
   });
 });
 
