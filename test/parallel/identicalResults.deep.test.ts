@@ -35,9 +35,10 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     expect(await expectSameWhenIsolated(run)).toContain(task);
   });
 
-  it("a server whose first outage comes after the horizon", async () => {
-    const server = { architecture: "single", mtbf: "5y", horizon: "1y", environment: "none" };
-    const run = () => simulate(server, {}, { ...SHORT, method: "crude", replications: 200 });
+  it("a pair whose first outage comes after the horizon", async () => {
+    const instant = { detection: "immediate", failover: "immediate", coverage: "100%", environment: "none" };
+    const pair = { ...instant, architecture: "active-passive", mtbf: "1y", mttr: "10d", horizon: "1y" };
+    const run = () => simulate(pair, {}, { ...SHORT, method: "crude", replications: 200 });
     expect(await expectSameWhenIsolated(run)).toContain("first outages");
   });
 
