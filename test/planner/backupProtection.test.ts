@@ -61,7 +61,7 @@ describe("a plan protects the backups", () => {
 describe("a plan that buys an immutable copy", { tags: "deep" }, () => {
   const plan = () => cachedPlan(request("dataValue: $1M"));
 
-  it("says what it costs and avoids, and where that changes", { tags: "deep" }, () => {
+  it("says what it costs and avoids, and where that changes", () => {
     const { text, wouldChangeIf } = plan().backupProtection!;
     expect(text).toMatch(/is worth its price.*costs \$2,750\/year more and avoids \$9,990\/year/);
     const find = (name: string) => wouldChangeIf.find(({ input }) => input === name)!.value;

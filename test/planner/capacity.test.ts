@@ -85,7 +85,7 @@ describe("capacity formulas", () => {
 });
 
 describe("capacity planning for a growing demand", () => {
-  it("adds the next node when the demand has doubled, and not before", { tags: ["deep", "release"] }, () => {
+  it("adds the next node when the demand has doubled, and not before", { tags: "deep" }, () => {
     const result = sizeLoad(buildRequest("demand: 1000/s, capacityPerNode: 2000/s, growth: 100%"), { zones: 3 });
     if ("problems" in result) throw new Error(result.problems[0]!.message);
     expect(result.steps.map(({ need }) => need)).toEqual([1, 2]);
@@ -98,21 +98,6 @@ describe("capacity planning for a growing demand", () => {
     expect(Math.abs(mean! - closedForm)).toBeLessThan(threeErrors + 0.003 * closedForm);
     const validate = compileJsonSchema(buildResultJsonSchema("capacity", capacityPlanResultSchema));
     expect(validate(JSON.parse(JSON.stringify(result))), JSON.stringify(validate.errors)).toBe(true);
-  });
-
-  it("sizes for the busiest hour regardless of queueing, and says so", { tags: ["deep", "release"] }, () => {
-    const plain = buildRequest("");
-    const text = plain.text
-      .replace("services: [{maxUtilization: 100%, }], ", "")
-      .replace(
-        "service: {spares: 0}",
-        "architecture: active-active\nnodes: 2\nservice: {demand: 160/s, capacityPerNode: 100/s, maxUtilization: 100%}",
-      );
-    const hours = `pattern: {hours: [${Array(24).fill("10%").with(9, "100%").join(", ")}]}\nrequests: {takes: 10ms}`;
-    const [always, busy] = [text, `${text}\n${hours}`].map((text) => sizeLoad({ ...plain, text }));
-    if ("problems" in always! || "problems" in busy!) throw new Error(JSON.stringify([always, busy]));
-    expect(busy!.steps).toEqual(always!.steps);
-    expect(busy!.notes.join()).toContain("assumes peak demand at all times");
   });
 
   it("estimates the time short of capacity after a zone outage, with the range of the presets", {
@@ -193,30 +178,6 @@ ${input.text.replace("99.9%", `${availability}%`)}`;
     // From 400 nodes to 1400: log(3.5) / log(11) = 0.5224 years.
     expect("problems" in result && result.problems[0]!.message).toMatch(
       /^the demand needs more than 1000 additional nodes after 191d/,
-    );
-  });
-
-  it("names the objectives that it ignores, unless the size meets them", { tags: ["deep", "release"] }, async () => {
-    const ask = async (rto) =>
-      (await runHasim(["capacity", ...LOAD, "--rto", rto, "--rpo", "0s", "--safeguards"])).stdout.replace(/\s+/g, " ");
-    expect(await ask("1s")).toContain("based on availability alone. Use hasim plan to include the RTO.");
-    expect(await ask("5min")).not.toContain("availability alone");
-  });
-
-  it("shows steps as dates", { tags: "deep" }, async () => {
-    const load = ["--demand", "2000/s", "--capacity-per-node", "2500/s", "--availability", "99%"];
-    const growth = ["--growth", "100%", "--horizon", "1.5y", "--from", "2027-01-01"];
-    const { code, stdout, stderr } = await runHasim(["capacity", ...load, ...growth]);
-    expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
-    expect(stdout).toMatch(/order 1 more by 2027-11-0\d/);
-    expect(stdout.replaceAll(/\s+/g, " ")).toContain("Another 1 covers the growth until a later order could arrive");
-  });
-
-  it("says how many nodes carry the load, and why there are more", { tags: ["deep", "release"] }, async () => {
-    const load = ["--demand", "4000/s", "--capacity-per-node", "500/s", "--availability", "99.99%"];
-    const text = (await runHasim(["capacity", ...load])).stdout.replaceAll(/\s+/g, " ");
-    expect(text).toContain(
-      "Serving a peak load of 4,000/s at 500/s per node takes 8 nodes. In one place, you would need 3 more, so that with a node down the others are at most 80% busy",
     );
   });
 

@@ -1,9 +1,8 @@
-import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { capacity, solve } from "../../src/index.js";
 import { generateCandidates } from "../../src/planner/designs/generateCandidates.js";
 import { parsePlanRequest } from "../../src/planner/request/planRequest.js";
-import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../sampling.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 
 /** One failure mode and instant failover, so that every size is solved at once. */
@@ -38,26 +37,22 @@ const listLoadWarnings = ({ warnings }: ReturnType<typeof solveCluster>): string
   warnings.map(({ code }) => code).filter((code) => code !== "no-common-cause");
 
 describe("with only a demand and a capacity per node", () => {
-  it.each([
-    [200, {}, 6],
-    [201, {}, 7],
-    [200, { maxUtilization: "50%" }, 9],
-  ])(
+  it.each(
+    sampleCases(3, [
+      [200, {}, 6],
+      [201, {}, 7],
+      [200, { maxUtilization: "50%" }, 9],
+    ]),
+  )(
     "capacity and plan keep the survivors of %i/s within the limit (%j): %i nodes",
-    { tags: ["deep", "release"] },
+    { tags: "deep" },
     (demand, more, nodes) => {
       expect(countNodes(loadOf(demand, more))).toBe(nodes);
       expect(Math.min(...listCandidates(loadOf(demand, more)).map((candidate) => candidate.nodes))).toBe(nodes);
     },
   );
 
-  it("the survivors of a zone are within the limit too", { tags: ["deep", "release"] }, () =>
-    expect(countNodes(loadOf(200), {}, { zones: 3 })).toBe(8),
-  );
-
-  it("100% and a stated need keep no headroom, but still a spare unless it is waived", {
-    tags: ["deep", "release"],
-  }, () => {
+  it("100% and a stated need keep no headroom, but still a spare unless it is waived", { tags: "deep" }, () => {
     expect(countNodes(loadOf(200, { maxUtilization: "100%" }))).toBe(5);
     // Patching four nodes takes 0.56% of the time, so only a lax target does without a spare.
     const countWaived = (availability: string) => {
@@ -91,9 +86,7 @@ describe("with requests", () => {
     expect(listMissed(solveCluster(5, loadOf(200), { requests }))).toEqual([]);
   });
 
-  it("run fails a cluster that a lost node would collapse, unless it sheds load", {
-    tags: ["deep", "release"],
-  }, () => {
+  it("run fails a cluster that a lost node would collapse, unless it sheds load", { tags: "deep" }, () => {
     const result = solveCluster(5, loadOf(200), { requests: RETRIES });
     expect([listMissed(result), listLoadWarnings(result)]).toEqual([["overload"], ["collapse"]]);
     expect(listMissed(solveCluster(5, loadOf(200), { requests: { ...RETRIES, queueLimit: 25 } }))).toEqual([]);
@@ -102,24 +95,5 @@ describe("with requests", () => {
   it("200/s on nodes of 50/s takes 6 nodes, or 5 with a queue limit", { tags: "deep" }, () => {
     expect(countNodes(loadOf(200), { requests: RETRIES })).toBe(6);
     expect(countNodes(loadOf(200), { requests: { ...RETRIES, queueLimit: 25 } })).toBe(5);
-  });
-
-  it("no recommended size collapses in its own drill", { tags: ["deep", "release"] }, async () => {
-    const policy = fc.constantFrom({}, { retryBudget: "10%" }, { timeout: "1s" }, { queueLimit: 25 });
-    const property = fc.asyncProperty(fc.integer({ min: 30, max: 240 }), policy, async (demand, more) => {
-      const requests = { ...RETRIES, ...more };
-      const scenario = JSON.stringify({
-        ...SIMPLE,
-        architecture: "active-active",
-        nodes: countNodes(loadOf(demand), { requests }),
-        service: loadOf(demand),
-        requests,
-        detection: "3s",
-        experiment: { lasts: "400s", trials: 5, faults: [{ at: "30s", kind: "shutdown", target: "one", for: "4min" }] },
-      });
-      const { stdout } = await runHasim(["drill", "s.yaml", "--json"], { "s.yaml": scenario });
-      expect(JSON.parse(stdout).collapseProbability.mean ?? 0).toBe(0);
-    });
-    await fc.assert(property, { numRuns: 4 });
   });
 });

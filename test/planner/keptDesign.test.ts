@@ -1,23 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { createDesignCache, createPlanJudge } from "../../src/jobs/plan/planJudge.js";
-import { runHasim } from "../cli/runCli.js";
 
 describe("a plan beside today's design", () => {
   it.each([
-    ["state: stateless\nneeds: {today: active-passive, objectives: {rto: 5m}}", true, "met"],
+    [
+      "state: stateless\nneeds: {today: active-passive, objectives: {rto: 5m}, constraints: {maxNodes: 2, settings: false}}",
+      true,
+    ],
     // As stated, the pair can split.
-    ["needs: {today: active-passive, objectives: {rto: 1h}}", true, "missed"],
+    ["needs: {today: active-passive, objectives: {rto: 1h}, constraints: {maxNodes: 2, settings: false}}", true],
     // It meets the targets, but a single server costs less.
-    ["needs: {today: active-passive, objectives: {rto: 7d}}", false, "met"],
-    ["needs: {today: single, objectives: {rto: 5m}}", false, "missed"],
-  ])("says whether it recommends that design for %j", async (text, isToday, verdict) => {
-    const { stdout } = await runHasim(["plan", "q.yaml"], { "q.yaml": text });
-    const [opening] = stdout.split(":");
-    expect([/you run today/.test(opening!), /safeguards/.test(opening!)]).toEqual([
-      isToday,
-      isToday && verdict !== "met",
-    ]);
+    ["needs: {today: active-passive, objectives: {rto: 7d}, constraints: {maxNodes: 2, settings: false}}", false],
+    ["needs: {today: single, objectives: {rto: 5m}, constraints: {maxNodes: 2, settings: false}}", false],
+  ])("says whether it recommends that design for %j", { tags: "deep" }, (text, isToday) => {
     const judge = createPlanJudge({ text, fileName: "q.yaml", catalog: loadPresetCatalog() }, createDesignCache());
     expect(judge({})!.isToday).toBe(isToday);
   });

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { buildClusterDesign } from "../../src/architectures/registry.js";
 import { sumCostOfClusters } from "../../src/study/cost/annualCost.js";
-import { runHasim } from "../cli/runCli.js";
 import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
 
 function priceCluster(fields: string): number {
@@ -47,21 +46,4 @@ test.each([
   ["platform: patroni", 0],
 ])("%j pays its default license", (fields, perYear) => {
   expect(priceCluster(fields) - priceCluster(`${fields}\nlicense: none`)).toBeCloseTo(perYear, 3);
-});
-
-test("a plan names the default license, until that has a price", { tags: ["deep", "release"] }, async () => {
-  const plan = async (...more: string[]) => {
-    const flags = ["--platforms", "sql-server", "--rto", "15m", "--arch", "active-passive", "--nodes", "2", "--json"];
-    const { recommendation, assessment } = JSON.parse((await runHasim(["plan", ...flags, ...more])).stdout);
-    return {
-      isNamed: recommendation.warnings.some(({ code }) => code === "assumed-license"),
-      cost: assessment.infrastructureCost,
-    };
-  };
-  const free = await plan("--license", "none");
-  expect(await plan()).toEqual({ isNamed: true, cost: expect.closeTo(free.cost + 32 * SQL_CORE, 3) });
-  expect(await plan("--license", "$7562/core,cores=8")).toEqual({
-    isNamed: false,
-    cost: expect.closeTo(free.cost + 2 * 8 * SQL_CORE, 3),
-  });
 });

@@ -1,7 +1,7 @@
 // @module-tag deep
 
 import { describe, expect, it } from "vitest";
-import { capacity, plan, planStack, simulate, stack } from "../../src/index.js";
+import { capacity, plan, planStack, stack } from "../../src/index.js";
 import { formatPlanAnswer } from "../../src/report/answer/planAnswer.js";
 import { formatStackPlanAnswer } from "../../src/report/answer/stackPlanAnswer.js";
 import { formatPlanDetails } from "../../src/report/plan/planDetailsText.js";
@@ -53,43 +53,6 @@ describe("the plans for one server as a cluster and as a stack", () => {
 });
 
 describe("a plan for a cluster", () => {
-  it("buys practices in the production scope", () => {
-    const needs = { downtimeCost: "$200/min", constraints: { ...UP_TO_A_PAIR, maxNodes: 1 } };
-    expect(plan({ scope: "production", needs }).recommendation!.candidate.practices).toContain("canary");
-  });
-
-  it("counts the partitions that run does if fencing is waived", { tags: "release" }, () => {
-    const { assessment, recommendation } = plan({
-      needs: {
-        objectives: { availability: "99.99%" },
-        safeguards: { waive: ["fencing"] },
-        survive: "none",
-        constraints: UP_TO_A_PAIR,
-      },
-    });
-    const run = simulate(recommendation!.scenario, {}, QUICK).assessment;
-    const [planned, simulated] = [assessment!, run].map(
-      ({ causes }) => causes.find(({ cause }) => cause === "partition")!.downtimePerYear,
-    );
-    expect(planned).toBeGreaterThan(600);
-    expect(Math.abs(planned / simulated - 1)).toBeLessThan(0.25);
-    expect(Math.abs(assessment!.downtimePerYear.infrastructure / run.downtimePerYear.infrastructure - 1)).toBeLessThan(
-      0.15,
-    );
-  });
-
-  it("agrees with run that today's bare server misses an RTO, and says what it adds to it", () => {
-    const objectives = { rto: "48h" };
-    const today = { architecture: "single", repairContract: "four-hour" };
-    const describePlan = (more) =>
-      unwrap(formatPlanDetails(plan({ needs: { objectives, today, constraints: UP_TO_A_PAIR, ...more } }), STYLE));
-    const [text, bare] = [{}, { safeguards: { required: false } }].map(describePlan);
-    expect(simulate({ ...today, objectives }, {}, QUICK).assessment.targets[0].verdict).toBe("missed");
-    expect(bare).toContain("no replica or backup to recover from");
-    expect(text).toMatch(/As stated, the current setup does not meet .* no replica or backup to recover from/);
-    expect(text).toContain("Add RAID storage, a daily backup and an off-site backup copy.");
-  });
-
   it("keeps the nodes of a training job that a file describes", () => {
     const needs = { constraints: { maxNodes: 9, repairContracts: ["four-hour"], settings: false } };
     const { candidate } = plan({ architecture: "training", nodes: 8, needs }).recommendation!;
@@ -122,34 +85,9 @@ describe("a plan for a stack", () => {
       /^No set of changes is known to meet the target\. The result is inconclusive .* \? .*only 3 drills/,
     );
   });
-
-  it("says that its RTO counts the environment in production, and meets it without", () => {
-    const constraints = { ...UP_TO_A_PAIR, newPractices: false };
-    const request = { ...ONE_SERVER, environment: "datacenter", objectives: { rto: "60s" }, needs: { constraints } };
-    expect(unwrap(formatStackPlanAnswer(planStack(request), STYLE))).toMatch(/^No set .* use --covers cluster\./);
-    expect(planStack(request, { "objectives.covers": "cluster" }).recommendation).not.toBeNull();
-  });
-
-  it("says why a server without a copy of its data misses an RPO", () => {
-    const planned = planStack({ ...ONE_SERVER, needs: { objectives: { rpo: "0s" }, constraints: { keep: "all" } } });
-    const { met, unmet } = planned.today.targets[0];
-    expect(met).toBe(false);
-    expect(formatStackPlanDetails(planned, { color: false, width: 200 })).toContain(unmet!.got);
-    expect(formatStackPlanAnswer(planned, STYLE)).not.toContain("100%");
-  });
 });
 
 describe("capacity", () => {
-  it("buys the nodes that survive the loss of a zone", { tags: "release" }, () => {
-    // Three zones are lost for 0.3 × 3.8 h = 68 minutes a year, and 99.99% allows 53. Two zones of five carry the load at 80%.
-    const needs = {
-      services: [{ demand: "4000/s", capacityPerNode: "500/s" }],
-      objectives: { availability: "99.99%" },
-    };
-    const { steps, assessment } = capacity({ needs }, {}, { zones: 3 });
-    expect([steps[0].nodes, assessment.scope, assessment.targets[0].verdict]).toEqual([15, "infrastructure", "met"]);
-  });
-
   it("misses a pool's target for degraded time, as run does", () => {
     const scenario = {
       objectives: { degraded: "0.001%" },

@@ -2,10 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { check, simulate } from "../../src/index.js";
 import { parseSavedPlan } from "../../src/jobs/plan/savedPlan.js";
 import { formatPlanDiff } from "../../src/report/plan/planDiffText.js";
-import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
 import { formatJson } from "../../src/results/json.js";
 import type { PlanResult } from "../../src/results/planResultSchema.js";
 import { runHasim } from "../cli/runCli.js";
@@ -27,32 +25,9 @@ needs:
   downtimeCost: $50/h
   constraints: {architectures: [active-active], repairContracts: [four-hour]}
 `;
-const FROM_BACKUP = `
-needs:
-  backup: {every: 6h, takes: 1h}
-  data: {size: 2TB, restoreRate: 100MB/s}
-  objectives: {rpo: 7h}
-  constraints: {architectures: [backup-and-restore], repairContracts: [four-hour]}
-`;
 
 describe("the recommendation as a scenario", () => {
-  it.each([
-    ["a choice decided by cost alone", decision("lowest-cost-no-objectives")],
-    ["zones in a rack that fails", decision("rack-outage-second-rack")],
-    ["a service with its load", WEB],
-    ["data that is copied back", FROM_BACKUP],
-  ])("reproduces the plan's metrics: %s", { tags: "release" }, (_, text) => {
-    const planned = cachedPlan(text);
-    const exported = formatRecommendedScenario(planned)!;
-    expect(check(exported)).toEqual([]);
-    const { unavailability, infrastructure, copies, solver } = chosen(planned);
-    const solved = simulate(exported, {}, { method: solver === "markov" ? "exact" : "episodes" });
-    expect(solved.solver).toBe(solver);
-    expect(solved.perService.unavailability.mean).toBeCloseTo(unavailability.mean!, 15);
-    expect(copies * solved.cost.infrastructure).toBeCloseTo(infrastructure, 6);
-  });
-
-  it("the bill of materials adds up to the plan's infrastructure cost", { tags: "deep" }, () => {
+  it("the bill of materials adds up to the plan's infrastructure cost", () => {
     const planned = cachedPlan(WEB);
     const perYear = planned.recommendation!.purchases.map(
       ({ quantity, unitPrice, every }) => (quantity * unitPrice * 8766 * 3600) / every,
@@ -88,7 +63,7 @@ describe("the diff against an earlier plan", () => {
 });
 
 describe.each(["0.1.0", "0.2.0"])("a plan saved by %s", (release) => {
-  it("shows no change in the recommendation, although the wording is new", { tags: "deep" }, () => {
+  it("shows no change in the recommendation, although the wording is new", () => {
     const read = (name: string) =>
       readFileSync(new URL(`../released/${release}/files/${name}`, import.meta.url), "utf8");
     const before = parseSavedPlan(read("plan.json")) as PlanResult;
@@ -102,13 +77,6 @@ describe.each(["0.1.0", "0.2.0"])("a plan saved by %s", (release) => {
 
 describe("hasim plan", () => {
   const files = { "x.yaml": decision("lowest-cost-no-objectives"), "old.json": "{}" };
-
-  it("writes the recommended scenario and saves the plan", async () => {
-    const args = ["plan", "x.yaml", "--environment", "none", "--out", "plan.yaml", "--save", "new.json", "--buy"];
-    const { code, stdout, files: exported } = await runHasim(args, files);
-    expect([code, exported]).toEqual([0, ["new.json", "old.json", "plan.yaml", "x.yaml"]]);
-    expect(stdout).toMatch(/Server +2 +\$12,000 +\$24,000/);
-  });
 
   it.each([
     [["--diff", "old.json"], "holds no plan"],

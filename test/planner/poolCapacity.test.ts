@@ -6,6 +6,7 @@ import { concludePools } from "../../src/report/capacity/poolConclusion.js";
 import { formatPurchaseDetails } from "../../src/report/capacity/purchaseDetails.js";
 import { poolCapacityResultSchema } from "../../src/results/poolCapacityResultSchema.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
+import { sampleCases } from "../sampling.js";
 import { shippedCatalog as catalog } from "../scenario/fixtures.js";
 
 function size(text: string) {
@@ -18,10 +19,12 @@ const stack = (pool: string, service: string, rest = "") =>
   `scope: cluster\nstack:\n  pools: {p: {${pool}}}\n  services: {a: {${service}}}\n${rest}`;
 
 describe("the capacity of a pool", () => {
-  it.each([
-    [1, 1],
-    [3, 2],
-  ])("with repairs of %i days is N+%i for 120 VMs", { tags: ["deep", "release"] }, (days, spares) => {
+  it.each(
+    sampleCases(2, [
+      [1, 1],
+      [3, 2],
+    ]),
+  )("with repairs of %i days is N+%i for 120 VMs", { tags: "deep" }, (days, spares) => {
     const result = size(readFileSync(`scenarios/decisions/vm-pool-repair-${days}d.yaml`, "utf8"));
     const [pool] = poolCapacityResultSchema.parse(result).pools;
     expect(pool).toMatchObject({ minimumHosts: 9, recommendation: { spares, basis: "cost" } });

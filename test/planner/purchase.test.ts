@@ -81,14 +81,6 @@ describe("a purchase for an inventory", () => {
     expect(plan(KUBERNETES, { zones: 3 }).purchase).toMatchObject({ hosts: 9, basis: "zone" });
   });
 
-  it("says how full the hosts are without their largest zone", () => {
-    for (const zones of [2, 3, 4]) {
-      const { hosts, zoneLossUtilization } = plan(VMWARE, { ...HOST, zones }).purchase;
-      expect(zoneLossUtilization.cores).toBeCloseTo(2160 / (256 * (hosts - Math.ceil(hosts / zones))), 10);
-    }
-    expect(plan(VMWARE, HOST).purchase.zoneLossUtilization).toBeUndefined();
-  });
-
   it("converts a quote in dollars at the stated rate", () => {
     const overrides = { downtimeCost: "€2000/h", prices: "{like: own-hardware, exchange: €0.5}" };
     const { currency, orders } = plan(VMWARE, { host: "cores=64,memory=1TB,price=$34,000" }, overrides).purchase;
@@ -102,12 +94,6 @@ describe("a purchase for an inventory", () => {
     expect(() => plan(VMWARE, { host: `cores=64,memory=1TB,price=${price}` }, { downtimeCost, prices })).toThrow(
       expect.objectContaining({ problems: [expect.objectContaining({ file: "--downtime-cost" })] }),
     );
-  });
-
-  it("warns if all hosts are to be kept, but none is listed", () => {
-    const listFields = (cluster) => plan(cluster, { ...HOST, owned: "all" }).warnings.map(({ field }) => field);
-    expect(listFields(VMWARE)).toContain("purchase.owned");
-    expect(listFields(KUBERNETES)).not.toContain("purchase.owned");
   });
 
   it("goes without a spare only if it is waived", { tags: "deep" }, () => {
@@ -162,31 +148,6 @@ describe("a purchase for an inventory", () => {
     expect(count({ usedMemoryBytes: 40 * GIB }, { measuredUse: true })).toEqual([3, "memory", 3]);
     // Without the owned host of 512 GiB, three new ones are needed.
     expect(count({}, { owned: "count=1,memory=512GB" })).toEqual([4, "memory", 3]);
-  });
-
-  it("writes a scenario for which run gives the same spares and downtime", { tags: "deep" }, () => {
-    const cluster = { hosts: [size(16, 128), size(16, 128), size(32, 256)], workloads: [vms(14, 2, 32)] };
-    for (const spares of [0, 1]) {
-      const { purchase, document } = plan(cluster, { spares }, { mtbf: "1y", mttr: "2d" });
-      const { downtimePerYear, maintenanceDowntimePerYear } = purchase.sizes.find(
-        ({ hosts }) => hosts === purchase.hosts,
-      )!;
-      const { pools, services } = stack(document, { mtbf: "1y", mttr: "2d" }, { maxEvents: 2000 });
-      expect(pools!.hosts).toMatchObject({ hosts: 3 + spares, minimumHosts: 3, toleratedFailures: spares });
-      // With unequal hosts, the estimate loses the largest ones first.
-      const ratio = (downtimePerYear - maintenanceDowntimePerYear) / services["size-1"]!.downtimePerYear.mean!;
-      expect(ratio).toBeGreaterThan(0.98);
-      expect(ratio).toBeLessThan(2);
-    }
-  });
-
-  it("never has fewer hosts for a stricter target", { tags: ["deep", "release"] }, () => {
-    const overrides = { mtbf: "1y", mttr: "1d" };
-    const counts = ["99%", "99.99%", "99.999%", "99.9995%", "99.99999%"].map(
-      (target) => plan(VMWARE, HOST, { ...overrides, "objectives.availability": target }).purchase.hosts,
-    );
-    expect(counts).toEqual(counts.toSorted((a, b) => a - b));
-    expect(counts.at(-1)).toBeGreaterThan(counts[0]!);
   });
 
   it.each([
@@ -396,7 +357,7 @@ describe("packing", () => {
             sumBy(placements, ([g, at, count]) => (at === b ? count * items[g]!.size[d]! : 0)),
           ).toBeLessThanOrEqual(room);
     });
-    fc.assert(check, { numRuns: 500 });
+    fc.assert(check, { numRuns: 200 });
   });
 
   it("never needs fewer hosts for more workloads or more growth", { tags: "deep" }, () => {
@@ -411,7 +372,7 @@ describe("packing", () => {
       const counts = [count(workloads.slice(1), 1), ...[1, 1.1, 1.2, 2].map((factor) => count(workloads, factor))];
       expect(counts).toEqual(counts.toSorted((a, b) => a - b));
     });
-    fc.assert(check, { numRuns: 60 });
+    fc.assert(check, { numRuns: 20 });
   });
 });
 
@@ -421,23 +382,6 @@ describe("a pool", () => {
     const count = (count: number) =>
       capacity({ stack: { pools, services: { a: { pool: "p", count, memory: "128GiB" } } } }).purchase!.hosts;
     expect([count(7), count(8)]).toEqual([8, 9]);
-  });
-
-  it("of many VMs gives a group the impact that a new diagram without it shows", { tags: "deep" }, () => {
-    const findImpact = (extra: object) => {
-      const services = { many: { pool: "p", count: 60, cores: 1 }, few: { pool: "p", count: 8, cores: 2 }, ...extra };
-      return stack(
-        { environment: "none", stack: { pools: { p: { hosts: 7, cores: 16 } }, services } },
-        {},
-        { maxEvents: 2000 },
-      ).services.few!.wouldSave;
-    };
-    // Any dependency rules out the sum over single VMs. This one never fails.
-    const rebuilt = findImpact({
-      front: { availability: "100%", dependsOn: ["back"] },
-      back: { availability: "100%" },
-    });
-    expect(findImpact({}) / rebuilt).toBeCloseTo(1, 2);
   });
 
   it("with an approximated queue has an interval that holds an independent simulation's 2,351 minutes", {

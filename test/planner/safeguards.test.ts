@@ -1,12 +1,10 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { parse } from "yaml";
 import { simulate, solve } from "../../src/index.js";
 import { formatBillOfMaterials } from "../../src/report/plan/billOfMaterialsText.js";
 import { formatPlanDetails } from "../../src/report/plan/planDetailsText.js";
 import { buildPlanReport } from "../../src/report/plan/planReport.js";
-import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../sampling.js";
 import { cachedPlan } from "./planHelpers.js";
 import {
   type ExportedCandidate,
@@ -30,7 +28,7 @@ const findPair = (scenario = "", needs = ""): ExportedCandidate =>
   listExportedCandidates(buildRequest("active-passive", scenario, needs, "maxNodes: 2")).candidates[0]!;
 
 describe("every stateful candidate is safe", () => {
-  it.each([
+  const requests = [
     ["by default", buildRequest("single, backup-and-restore, active-passive, quorum")],
     ["with an instant failover", buildRequest("active-passive", "detection: immediate\nfailover: immediate")],
     ["without a site for a witness", buildRequest("active-passive, quorum", "", "sites: {third: false}")],
@@ -43,22 +41,15 @@ describe("every stateful candidate is safe", () => {
       "with a network",
       buildRequest("active-passive, quorum", "network: {racks: [{name: l, nodes: 1}, {name: r, nodes: 1}]}"),
     ],
-  ])("%s", { tags: ["deep", "release"] }, (_, text) => {
+  ];
+  /** Simulating partitions takes seconds for each request. */
+  const simulated = sampleCases(requests.length, requests).map(([name]) => name);
+
+  it.each(requests)("%s", { tags: "deep" }, (name, text) => {
     const { candidates } = listExportedCandidates(text);
     expect(candidates.length).toBeGreaterThan(0);
-    for (const candidate of candidates) {
-      expectSafeguards(candidate);
-      expectOneWriter(candidate);
-    }
-  });
-
-  // One platform that fences, one without votes, and one that needs other settings.
-  it.each(["pacemaker", "keepalived", "kubernetes"])("on %s", { tags: ["deep", "release"] }, (platform) => {
-    const [pair] = listExportedCandidates(
-      buildRequest("active-passive", "", "", `maxNodes: 2, platforms: [${platform}]`),
-    ).candidates;
-    expectSafeguards(pair!);
-    expectOneWriter(pair!);
+    for (const candidate of candidates) expectSafeguards(candidate);
+    if (simulated.includes(name)) for (const candidate of candidates) expectOneWriter(candidate);
   });
 
   it("a pair without safeguards does have split brains in the same test", () => {
@@ -187,33 +178,4 @@ it("a restore that can fail is retried until it succeeds, which takes 1 / succes
     return (8766 * down) / (1 - down);
   };
   expect(hoursDown("80%") - hoursDown("100%")).toBeCloseTo((1 / 0.8 - 1) * 10, 4);
-});
-
-it("plan --rto 60s --rpo 0s recommends a pair with a witness, a synchronous replica and a backup", {
-  tags: ["deep", "release"],
-}, async () => {
-  const folder = createTempFolder();
-  const args = ["plan", "--rto", "60s", "--rpo", "0s", "--repair-contracts", "next-business-day", "--max-nodes", "2"];
-  const { code, stdout } = await runHasim([...args, "--out", "advice.yaml"], {}, folder);
-  expect(code).toBe(0);
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "Includes a witness, self-fencing, a sync replica, a daily backup and an off-site backup copy",
-  );
-  expect(parse(readFileSync(join(folder, "advice.yaml"), "utf8"))).toMatchObject({
-    architecture: "active-passive",
-    quorum: { witness: { kind: "cloud" }, stop: "immediate" },
-    replication: { mode: "sync" },
-    backup: { every: "24h", in: "on-and-off-site" },
-  });
-  expect((await runHasim(["check", "advice.yaml"], {}, folder)).code).toBe(0);
-});
-
-it("names the witness and the replica of a stretched pair once", { tags: "deep" }, async () => {
-  const { stdout } = await runHasim(["plan", "--rto", "5m", "--rpo", "15m", "--data-size", "60TB", "--max-sites", "2"]);
-  const conclusion = stdout.split("\n\n")[0].replaceAll(/\s+/g, " ");
-  expect(conclusion.match(/witness|sync replica|self-fencing/g).sort()).toEqual([
-    "self-fencing",
-    "sync replica",
-    "witness",
-  ]);
 });

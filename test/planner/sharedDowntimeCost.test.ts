@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../sampling.js";
 
 const VMS = "name,vcpus,memory GiB,disk GB\na,2,8,100\nb,2,8,100\nc,2,8,100\nd,2,8,100\n";
 const SUBJECTS = {
@@ -23,11 +24,13 @@ describe.each(Object.entries(SUBJECTS))("the stated cost of downtime, beside a t
       "t.csv": toTable(costs).join("\n"),
     });
 
-  it.each([
-    [["$100/h", "", "", "0"], [100, 2500, 2500, 0], false],
-    [["", "", "", ""], [1250, 1250, 1250, 1250], false],
-    [["$100/h", "$200/h", "$300/h", "0"], [100, 200, 300, 0], true],
-  ])("is shared by the rows without one in %j", async (costs, perHour, isUnused) => {
+  it.each(
+    sampleCases(3, [
+      [["$100/h", "", "", "0"], [100, 2500, 2500, 0], false],
+      [["", "", "", ""], [1250, 1250, 1250, 1250], false],
+      [["$100/h", "$200/h", "$300/h", "0"], [100, 200, 300, 0], true],
+    ]),
+  )("is shared by the rows without one in %j", { tags: "deep" }, async (costs, perHour, isUnused) => {
     const { disasterRecovery, warnings } = JSON.parse((await run(costs)).stdout);
     const rows = disasterRecovery.portfolio.applications.toSorted((a, b) => a.name.localeCompare(b.name));
     expect(rows.map(({ downtimeCostPerHour }) => Math.round(downtimeCostPerHour))).toEqual(perHour);

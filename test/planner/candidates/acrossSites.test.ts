@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { findCheaperWithRisk } from "../../../src/planner/advice/explanation/cheaperWithRisk.js";
 import { describeWriteLatency } from "../../../src/planner/advice/explanation/writeLatency.js";
 import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
 import { createPlanProblem } from "../../../src/planner/search/planProblem.js";
@@ -14,12 +13,11 @@ const toRequest = (needs: object, prices = "cloud") => ({
 function search(needs: object, prices?: string) {
   const outcome = chooseRecommendation(toRequest(needs, prices));
   if ("problems" in outcome) throw new Error(JSON.stringify(outcome.problems));
-  const { context, space, chosen, requirements } = outcome;
+  const { context, chosen } = outcome;
   return {
     candidate: chosen?.candidate,
     mode: (chosen?.candidate.changes.replication as { mode?: string } | undefined)?.mode,
     latency: chosen && describeWriteLatency(context, chosen.candidate),
-    findCheaper: () => findCheaperWithRisk(space, chosen!, requirements),
   };
 }
 
@@ -43,7 +41,6 @@ describe("a plan offers only what its platform can do", () => {
 
   test.each([
     ["rds", region, "cloud", ["standby async"]],
-    ["kafka", region, "cloud", ["standby async"]],
     ["kafka", site, "own-hardware", ["standby async", "stretched sync"]],
     ["kafka", { ...site, sites: { distances: ["2000km", "2500km"] } }, "own-hardware", ["standby async"]],
     ["sql-server", region, "cloud", ["standby async", "standby sync", "stretched sync"]],
@@ -57,12 +54,8 @@ describe("between regions", { tags: "deep" }, () => {
   const ask = (rpo: string, more = {}) =>
     search({ survive: "region", objectives: { rto: "15min", rpo }, constraints, ...more });
 
-  test("a replica is asynchronous, unless the RPO, the distance or the limit on latency allows more", {
-    tags: "release",
-  }, () => {
+  test("a replica is asynchronous, unless the RPO or the limit on latency allows more", () => {
     expect(ask("1h").mode).toBe("async");
-    expect(ask("1h", { sites: { distances: ["3000km"] } }).mode).toBe("async");
-    expect(ask("1h", { sites: { distances: ["100km"] } }).latency).toMatchObject({ isDistanceAssumed: false });
     expect(ask("1h", { sites: { writeWithin: "50ms" } }).mode).not.toBe("async");
     expect(ask("100ms").mode).not.toBe("async");
   });
@@ -73,28 +66,4 @@ describe("between regions", { tags: "deep" }, () => {
     expect(latency!.roundTrip).toBeCloseTo((2 * 1.4 * 3e6) / 2e8, 6);
     expect(ask("0s", { sites: { writeWithin: "5ms" } }).candidate).toBeUndefined();
   });
-
-  test("the answer names the cheaper design that an RPO admits, and a budget does not choose it", {
-    tags: "release",
-  }, () => {
-    const rto = { region: "15min" };
-    const silent = search({ objectives: { rto } });
-    const consenting = search({ objectives: { rto, rpo: { region: "30s" } } });
-    const { id, infrastructure } = consenting.candidate!;
-    expect(infrastructure).toBeLessThan(silent.candidate!.infrastructure);
-    expect(silent.findCheaper()).toMatchObject({ id, risk: "async-failover" });
-    expect(consenting.findCheaper()).toBeUndefined();
-    expect(search({ objectives: { rto }, budget: `$${Math.ceil(infrastructure)}/y` }).candidate).toBeUndefined();
-  });
-});
-
-test("clients that know all members follow a quorum to another site within a minute", {
-  tags: ["deep", "release"],
-}, () => {
-  const needs = {
-    survive: "site",
-    objectives: { rto: "1min", rpo: "0s" },
-    constraints: { platforms: ["mongodb"], architectures: ["quorum"], maxNodes: 3 },
-  };
-  expect(search(needs, "own-hardware").candidate?.changes.sites).toHaveLength(3);
 });

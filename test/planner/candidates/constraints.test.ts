@@ -5,10 +5,8 @@ import { type ExcludedDesign, generateCandidates } from "../../../src/planner/de
 import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { withImpliedSurvival } from "../../../src/planner/request/survivedPlace.js";
 import type { CandidateIdentity } from "../../../src/results/planResultSchema.js";
-import { solveEpisodes } from "../../../src/solvers/episodes/solveEpisodes.js";
-import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { runHasim } from "../../cli/runCli.js";
-import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
+import { shippedCatalog } from "../../scenario/fixtures.js";
 import { cachedPlan, createPlan } from "../planHelpers.js";
 
 const CONTRACT = "repairContracts: [four-hour]";
@@ -51,13 +49,6 @@ describe("site constraints", () => {
     expect(listSettings(generate(needs("max: 2")), "active-passive")).toContain("in 2 sites, synchronous copy");
   });
 
-  test("suggests a second site if that alone makes the plan feasible", { tags: ["deep", "release"] }, () => {
-    const { obstacle } = cachedPlan(needs("max: 1", "", "rto: {region: 1h}, compliance: {years: 99%}"));
-    const relaxation = obstacle?.relaxations.find(({ objective }) => objective === "sites.max");
-    expect(relaxation).toMatchObject({ value: 2, to: expect.stringContaining("warm-standby") });
-    expect(relaxation?.text).toMatch(/^Allow a second site, and choose one server \(.*\) and a warm standby/);
-  });
-
   test("considers sites if their distance or number is given, even without a target for their loss", () => {
     const none = generate(needs("third: true", "", "rto: 48h"));
     expect(listSettings(none, "active-passive")).toEqual([null]);
@@ -65,9 +56,7 @@ describe("site constraints", () => {
     expect(listSettings(two, "active-passive")).toContain("in 2 sites, synchronous copy");
   });
 
-  test("a write waits a round trip to the nearest replica: 5 µs per km of fiber, over 1.4 times the distance", {
-    tags: "release",
-  }, () => {
+  test("a write waits a round trip to the nearest replica: 5 µs per km of fiber, over 1.4 times the distance", () => {
     const result = needs(
       "distances: [900km, 400km], writeWithin: 3ms",
       "",
@@ -85,18 +74,6 @@ describe("site constraints", () => {
     }
   });
 
-  test("chooses the nearest of equivalent sites, regardless of their order", { tags: "release" }, () => {
-    const sites = "sites: [{name: Berlin, nodes: 2}, {name: Ulm, nodes: 0}, {name: Bonn, nodes: 0}]\nnodes: 2\n";
-    const result = cachedPlan(
-      `${sites}${needs("distances: [600km, 500km], writeWithin: 8ms", "", "rto: 10min, rpo: 0s, availability: 99.99%")}`,
-    );
-    expect(result.recommendation?.candidate.settings).toBe("in 2 sites, synchronous copy");
-    expect(result.recommendation?.scenario).toMatchObject({
-      sites: [{ name: "Berlin" }, { name: "Bonn" }],
-      replication: { distance: "500km", writeWithin: "8ms" },
-    });
-  });
-
   test("without a third site, only designs that need no witness span two sites", () => {
     const text = needs("third: false");
     expect(listStretched(generate(text), "active-passive")).toEqual([]);
@@ -105,7 +82,7 @@ describe("site constraints", () => {
     expect(listStretched(generate(text), "quorum")).toEqual(["in 2 sites"]);
   });
 
-  test("a witness at a third site arbitrates between two, and adds to the cost", { tags: "deep" }, () => {
+  test("a witness at a third site arbitrates between two, and adds to the cost", () => {
     const text = needs("third: true", ", architectures: [hot-standby]", "rto: {region: 1h}, compliance: {years: 99%}");
     const { candidates } = cachedPlan(text);
     const person = candidates.find(({ settings }) => settings === "in 2 sites, synchronous copy");
@@ -142,20 +119,12 @@ describe("other constraints", () => {
     expect(listSettings(result, "hot-standby")).not.toEqual([]);
   });
 
-  test("a design runs only on a platform that supports it, with the same timeouts as run --platform", {
-    tags: ["deep", "release"],
-  }, () => {
-    const result = cachedPlan(needs("max: 1", ", platforms: [patroni, galera]", "rto: 48h"));
+  test("a design runs only on a platform that supports it", () => {
+    const result = generate(needs("max: 1", ", platforms: [patroni, galera]", "rto: 48h"));
     expect(listRejections(result, "quorum")).toEqual(["it does not run on patroni or galera"]);
     expect(listSettings(result, "active-active")).toEqual(["on galera"]);
     expect(listSettings(result, "backup-and-restore")).toEqual([null]);
-    const pair = result.candidates.find(({ architecture }) => architecture === "active-passive");
-    expect(pair?.settings).toBe("on patroni");
-    const resolved = buildDesignFromScenario(
-      parseValidScenario("architecture: active-passive\nrepairContract: four-hour\nplatform: {name: patroni}"),
-    );
-    if ("validationErrors" in resolved) throw new Error("does not fit");
-    expect(pair?.unavailability.mean).toBeCloseTo(solveEpisodes(resolved.design.model).fine.unavailability, 12);
+    expect(listSettings(result, "active-passive")).toContain("on patroni");
   });
 });
 

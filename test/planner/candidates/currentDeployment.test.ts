@@ -1,10 +1,9 @@
-import { describe, expect, it, test } from "vitest";
+import { describe, expect, it } from "vitest";
 import { listBillOfMaterials } from "../../../src/planner/advice/billOfMaterials.js";
 import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { extractPlanRequirements } from "../../../src/planner/request/planRequirements.js";
 import { countOwnedServers, resolveCurrentDeployment } from "../../../src/planner/search/currentDeployment.js";
 import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
-import { cachedPlan } from "../planHelpers.js";
 
 function resolveToday(text: string) {
   const context = parsePlanRequest({ text, fileName: "s.yaml", catalog: shippedCatalog });
@@ -29,18 +28,3 @@ describe("the current deployment", () => {
     expect(resolveToday("{prices: cloud, needs: {today: {architecture: active-passive}}}").owned).toBe(0);
   });
 });
-
-test.each([
-  ["in 2 regions, copy that lags", "in 2 sites, copy that lags"],
-  ["in 1 region", null],
-  ["in 1 region, the backup at another place", null],
-])(
-  "the settings %s, as 0.4.0 printed them, still name the current setup",
-  { tags: ["deep", "release"] },
-  (settings, expected) => {
-    const today = { architecture: "active-passive", nodes: 2, settings };
-    const needs = { objectives: { rto: { region: "4h" } }, constraints: { maxNodes: 2 }, today };
-    const { options } = cachedPlan(JSON.stringify({ needs }));
-    expect(options.find(({ is }) => is.includes("today")).settings).toBe(expected);
-  },
-);

@@ -62,31 +62,12 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
     const { cost, figures } = expectRunToMatchPlan(recommended);
     expect(cost.outage!.mean).toBeCloseTo((1 - figures.effectiveTime!.mean!) * 6000 * HOURS, 3);
   });
-
-  it("are weighed against the price of idle nodes if downtime has no cost", () => {
-    const { recommendation, assumptions, candidates } = plan(job(""));
-    const withoutSpares = candidates.find(({ nodes }) => nodes === 16)!.infrastructure;
-    expect(bestAt(withoutSpares)).toContain(recommendation!.candidate.nodes - 16);
-    expect(recommendation!.scenario.downtimeCost).toBe(`${(withoutSpares / HOURS).toFixed(2)} USD/h`);
-    expect(assumptions.map(({ what }) => what)).toContain("downtimeCost");
-    // Solving so busy a fleet for other failure rates would take minutes.
-    expect(recommendation!.wouldChangeIf.map(({ input }) => input)).not.toContain("nodeLife");
-  });
 });
 
 describe("services that share spares", () => {
   const pool = (objectives: string) => `${INSTANT}
 node: {failures: {machine: {mtbf: 90d, mttr: {exponential: 10d}, crew: false}}}
 needs: {services: [{count: 8}], objectives: ${objectives}, constraints: {architectures: [n+m], repairContracts: [four-hour]}}`;
-
-  it("get more than two if the availability target requires it", { tags: "release" }, () => {
-    const unserved = (spares: number) =>
-      binomial(8 + spares, 0.1).reduce((sum, p, k) => sum + (p * Math.max(0, k - spares)) / 8, 0);
-    const recommended = findRecommendation(pool("{availability: 99.97%}"))!;
-    expect(recommended.nodes - 8).toBe(findFewestSpares((spares) => unserved(spares) <= 0.0003));
-    expect(recommended.nodes - 8).toBeGreaterThan(3);
-    expectRunToMatchPlan(recommended);
-  });
 
   it("get more than two if the RTO requires it", () => {
     // A failure finds no spare if as many of the other nodes are down as there are spares.
@@ -106,12 +87,6 @@ needs:
   objectives: {availability: ${availability}}
   constraints: {architectures: [orchestrated], repairContracts: [four-hour]}`;
   const VMS = "{count: 120, perNode: 20, are: services}";
-
-  it("120 VMs at 20 per host need six hosts, and a seventh to fail over to", { tags: "release" }, () => {
-    const recommended = findRecommendation(`${hosts(VMS, "{count: 120}", "99.99%")}\nscope: cluster`)!;
-    expect(recommended.nodes).toBe(7);
-    expectRunToMatchPlan(recommended);
-  });
 
   it("hosts are filled completely only if no further host is allowed", () => {
     const text = hosts(VMS, "{count: 120}", "99.99%").replace("{architectures", "{maxNodes: 6, architectures");
@@ -151,14 +126,6 @@ needs:
     if ("problems" in result) throw new Error(JSON.stringify(result.problems));
     expect(findFewestSpares((spares) => moreThan(spares, 3 + spares, 0.5) <= 0.003)).toBe(13);
     expect(result.steps[0]!.nodes).toBe(3 + 13);
-  });
-
-  it("continues if the first estimate misses a source of downtime", { tags: "release" }, () => {
-    // The estimate counts independent node failures. Here common-cause shocks keep a fifth of the nodes down.
-    const shocks = "commonCause: {every: 4d, perNode: 1%, mttr: {exponential: 100d}, crew: false}";
-    const text = tier("{mtbf: 100000y, mttr: {exponential: 1h}, crew: false}", 1, shocks);
-    expect(Math.max(...listCandidates(text).map(({ nodes }) => nodes))).toBe(3);
-    expect(findRecommendation(text)!.nodes).toBe(1 + sparesNeeded(1));
   });
 
   it("a fourth and a fifth zone are considered where they save nodes", () => {

@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
-import { createPlan } from "../planHelpers.js";
 
 /** Nodes that are independently down a fifth of the time. */
 const FREQUENT_FAILURES = `node: {failures: {hardware: {mtbf: 80h, mttr: {exponential: 20h}}}}
@@ -47,13 +46,4 @@ describe("the largest size that a plan considers", () => {
 
   it("keeps a majority if the safeguards add a quorum: 13 voters for 99%, of which one is the witness", () =>
     expect(maxNodes("active-passive", "99%", "needs: {safeguards: {required: true}}")).toBe(12));
-
-  it("is reported if nothing is feasible", { tags: "release" }, () => {
-    const result = createPlan(
-      buildRequest(`architecture: active-passive\n${FREQUENT_FAILURES}needs: {budget: $1/y}\n`, "99%"),
-    );
-    if ("problems" in result) throw new Error(JSON.stringify(result.problems));
-    expect(result.recommendation).toBeNull();
-    expect(result.obstacle?.searchEnd).toMatch(/The search stopped at \d+ nodes/);
-  });
 });

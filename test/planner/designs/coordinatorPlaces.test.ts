@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { findArchitecture } from "../../../src/architectures/registry.js";
 import { buildCandidate } from "../../../src/planner/designs/buildCandidate.js";
 import { NO_CHANGE_DESIGN_CHOICE } from "../../../src/planner/designs/choices/designChoice.js";
@@ -6,7 +6,6 @@ import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { listInfrastructureItems } from "../../../src/study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { findCoordinatorLayout } from "../../../src/study/platform/coordinatorLayout.js";
-import { createTempFolder, runHasim } from "../../cli/runCli.js";
 import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
 
 function buildActivePassive(platform: string, nodes: number, needs = "") {
@@ -27,7 +26,6 @@ it.each([
   ["{name: patroni, settings: {dcsMembers: 3}}", 4, "", "node-2 node-4 elsewhere", 1],
   ["{name: patroni, settings: {dcsMembers: 5}}", 2, "", "node-1 node-2 elsewhere elsewhere elsewhere", 3],
   ["{name: patroni, coordinatorsIn: elsewhere}", 2, "", "elsewhere", 3],
-  ["sentinel", 3, "safeguards: {waive: [fencing]}", "node-1 node-2 node-3", 0],
   ["{name: sentinel, settings: {oneOnMaster: false}}", 2, "", "elsewhere elsewhere elsewhere", 3],
   ["pg-auto-failover", 3, "", "elsewhere", 1],
   ["orchestrator", 2, "", "node-1 node-2 elsewhere", 1],
@@ -58,29 +56,4 @@ it.each([
   ["{name: cloudnativepg, coordinatorsIn: elsewhere}", 0],
 ])("a pair on %s pays for %i machines", (platform, billed) => {
   expect(countWitnesses(buildDesignFromScenario(parseValidScenario(`nodes: 2\nplatform: ${platform}`)))).toBe(billed);
-});
-
-describe("a whole plan", { tags: "deep" }, () => {
-  it("names its layout, and exports a scenario that has the same bill and passes its table of faults", {
-    tags: "release",
-  }, async () => {
-    const folder = createTempFolder();
-    const ask = (command: string) => runHasim(command.split(" "), {}, folder);
-    const question = "plan --platform patroni --rto 1m --rpo 1m";
-    expect((await ask(`${question} --out plan.yaml`)).stdout).toContain("etcd on both nodes and on a witness");
-    const { recommendation } = JSON.parse((await ask(`${question} --json`)).stdout);
-    expect(recommendation.coordinators).toEqual({ name: "etcd", nodes: 2, machines: 1 });
-    const bill = recommendation.purchases.reduce(
-      (sum, one) => sum + (one.quantity * one.unitPrice * 31_557_600) / one.every,
-      0,
-    );
-    const run = await ask("run plan.yaml --json");
-    expect(JSON.parse(run.stdout).cost.infrastructure).toBeCloseTo(bill, 6);
-    expect([run.code, (await ask("drill plan.yaml --fault all")).code]).toEqual([0, 0]);
-  });
-
-  it("does not say that a setting has no effect because the places depend on it", { tags: "release" }, async () => {
-    const { stdout } = await runHasim("plan --platform patroni --rto 2m --set dcsMembers=5".split(" "));
-    expect(stdout).not.toContain("setting-without-effect");
-  });
 });

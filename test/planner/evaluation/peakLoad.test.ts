@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, test } from "vitest";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 import { cachedPlan, createPlan } from "../planHelpers.js";
@@ -12,9 +11,7 @@ const planService = (service: string, more = "") =>
   cachedPlan(`${SMALL}needs: {services: [{maxUtilization: 100%, ${service}}]${more}}`);
 
 describe("utilization at peak load", () => {
-  test("after a node loss, a standby takes the whole load, a shared spare one service's, and a pool redistributes it", {
-    tags: "deep",
-  }, () => {
+  test("after a node loss, a standby takes the whole load, a shared spare one service's, and a pool redistributes it", () => {
     const service = "demand: 900/s, capacityPerNode: 1000/s";
     const { candidates } = planService(service);
     const utilization = (id: string, among = candidates) => {
@@ -65,7 +62,7 @@ describe("a p99 latency target", () => {
     expect(candidates[0]?.why[0]).toMatch(/p99 latency is unbounded at 100% utilization/);
   });
 
-  test("is the obstacle if no size can meet it, and the suggested target is feasible", { tags: "deep" }, () => {
+  test("is the obstacle if no size can meet it, and the suggested target is feasible", () => {
     // Even without queueing, one request in a hundred takes longer than ln(100) ms.
     const service = "demand: 900/s, capacityPerNode: 1000/s, latencyP99:";
     const result = planService(`${service} 4.6ms`);

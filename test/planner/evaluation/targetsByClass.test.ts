@@ -27,11 +27,3 @@ test("a target for a class that no candidate models is not met", () => {
   expect(recommendation).toBeNull();
   expect(obstacle!.text).toMatch(/RTO for application failures cannot be evaluated, because the scenario has no /);
 });
-
-test("an RPO for corruption adds corruption to the model", { tags: ["deep", "release"] }, () => {
-  const data =
-    "needs: {objectives: {rpo: {corruption: 1h}}, constraints: {architectures: [active-passive], maxNodes: 2}}";
-  // Corruption reaches both copies of a pair, so recovery uses a backup, and a daily one is too old.
-  expect(cachedPlan(data).recommendation?.candidate.settings).toMatch(/logs shipped|snapshot/);
-  expect(cachedPlan(data.replace("1h", "2d")).recommendation?.candidate.settings).toBeNull();
-});

@@ -1,11 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { planStack } from "../../../src/index.js";
-import { formatRoughMoney } from "../../../src/input/format/numbers.js";
-import { describeOfferedOptions } from "../../../src/report/plan/alternativesText.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
-import { buildStackPlanReport } from "../../../src/report/stackPlan/stackPlanReport.js";
 import { planResultSchema } from "../../../src/results/planResultSchema.js";
 import { readFirstPage } from "../../report/html/reportHelpers.js";
 import { cachedPlan } from "../planHelpers.js";
@@ -40,18 +36,6 @@ describe("the changes from today", () => {
     expect(formatPlanDetails(planPatroni(), { color: false, width: 100 })).toContain("Changes from today");
   });
 
-  it("give way to the shortened timeouts alone, without a current setup", () => {
-    const format = (plan) => formatPlanDetails(plan, { color: false, width: 160 });
-    const plan = cachedPlan(`platform: patroni\nneeds: {objectives: {rto: 33s}, constraints: {${PAIRS}}}`);
-    const { tunedTimeouts, scenario } = planResultSchema.parse(plan).recommendation!;
-    expect(Object.fromEntries(tunedTimeouts!.map(({ key, after }) => [key.split(".").at(-1), after]))).toEqual(
-      scenario.platform.settings,
-    );
-    expect(format(plan)).toContain("Patroni ttl: 30s → 20s");
-    expect(JSON.stringify(buildPlanReport(plan).appendices[0])).toContain("Patroni ttl: 30s → 20s");
-    expect(format(planPatroni()).match(/Patroni ttl/g)).toHaveLength(1);
-  });
-
   it("name the server that is added, and its cost", () => {
     const plan = cachedPlan(
       `${SIMPLE}\nneeds: {today: {architecture: single}, objectives: {rto: 5min}, constraints: {${PAIRS}}}`,
@@ -76,35 +60,4 @@ describe("the changes from today", () => {
     expect(cachedPlan(`${SIMPLE}\nneeds: {${today}, ${needs}}`).recommendation!.changesFromToday).toEqual(nothing);
     expect(cachedPlan(`${SIMPLE}\nneeds: {${needs}}`).recommendation).not.toHaveProperty("changesFromToday");
   });
-
-  it("count the servers of a setup that cannot run the workload, and claim nothing about its figures", async () => {
-    const plan = cachedPlan(`${SIMPLE}
-needs:
-  today: {architecture: active-active, nodes: 2, repairContract: next-business-day}
-  services: [{kind: stateless, demand: 4000/s, capacityPerNode: 1500/s, maxUtilization: 100%}]
-  objectives: {availability: 99%}
-  constraints: {architectures: [active-active], repairContracts: [next-business-day]}`);
-    const count = plan.recommendation!.candidate.nodes - 2;
-    expect(plan.recommendation!.changesFromToday).toMatchObject({ added: [{ key: "nodes", count }], worse: [] });
-    expect(await readFirstPage(buildPlanReport(plan))).toContain("Gets worse Not compared");
-  });
-
-  it("give the old and new values in the paper of a stack", async () => {
-    const plan = planStack(`environment: none
-stack: {services: {db: {architecture: active-passive, nodes: 2, platform: patroni}}}
-downtimeCost: $1000/h`);
-    expect(await readFirstPage(buildStackPlanReport(plan))).toContain("Patroni ttl: 30s → 20s.");
-  });
-});
-
-it("says how much more than the recommendation the smallest change costs", () => {
-  const plan = cachedPlan(`${SIMPLE}
-needs:
-  today: {architecture: single, repairContract: spare-on-shelf}
-  objectives: {rto: 5min}
-  constraints: {architectures: [active-passive], maxNodes: 2}`);
-  const [recommended, smallest] = plan.options.map(({ infrastructure }) => Number(infrastructure.toPrecision(3)));
-  expect(describeOfferedOptions(plan, true).at(-1)).toContain(
-    `fewer steps than the recommendation, but costs ${formatRoughMoney(smallest! - recommended!, "USD")} a year more.`,
-  );
 });

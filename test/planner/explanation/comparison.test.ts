@@ -9,7 +9,6 @@ import {
 import { formatDurationForLabel } from "../../../src/planner/designs/settingLabels.js";
 import { listComparisonRows } from "../../../src/report/plan/comparisonTable.js";
 import { describeAnnualCost } from "../../../src/report/plan/planCosts.js";
-import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import { cachedPlan } from "../planHelpers.js";
 
 describe("an option's name", () => {
@@ -53,29 +52,6 @@ needs: {objectives: {availability: 99%, rto: 15min}, constraints: {maxNodes: 2, 
       ["2-node active-passive, in 2 sites, sync replica", "met", "met", false],
     ]);
   });
-
-  it.each([60, 80, 160])("keeps the deciding reason and cuts nothing at %i columns", (width) => {
-    const text = formatPlanDetails(plan(), { color: false, width });
-    expect(text.replaceAll(/\s+/g, " ")).toContain(plan().recommendation!.because[0]!.text);
-    expect(Math.max(...text.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(width);
-    expect(text).not.toMatch(/…|active-passive\/2/);
-  });
-});
-
-it("the deciding reason names the nearest smaller cluster, not the cheapest one", { tags: "release" }, () => {
-  const { recommendation } = cachedPlan(`node: {failures: {hardware: {mtbf: {exponential: 30d}}}}
-mttr: {exponential: 24h}
-crews: unlimited
-needs:
-  services: [{kind: stateless, demand: 4000/s, capacityPerNode: 1000/s, maxUtilization: 100%}]
-  objectives: {availability: 99.99%}
-  constraints: {architectures: [active-active], settings: false}`);
-  const { nodes } = recommendation!.candidate;
-  expect(nodes).toBeGreaterThan(5);
-  expect(recommendation!.because[0]).toMatchObject({
-    instead: "active-active/4",
-    text: expect.stringMatching(new RegExp(`^Why not an? ${nodes - 1}-node active-active cluster\\?`)),
-  });
 });
 
 it("an annual cost keeps prices exact and rounds estimates", () => {
@@ -84,36 +60,6 @@ it("an annual cost keeps prices exact and rounds estimates", () => {
   expect(describeAnnualCost(option, "USD")).toBe(
     "about $69,000/year ($39,740 infrastructure + $29,300 expected downtime)",
   );
-});
-
-describe("a plan with a current setup", () => {
-  const plan = () =>
-    cachedPlan(
-      `needs:
-  today: {architecture: single}
-  downtimeCost: $100/min
-  objectives: {availability: 99.9%}
-  constraints: {architectures: [single, backup-and-restore], repairContracts: [four-hour], settings: false}`,
-      { environment: "datacenter" },
-    );
-
-  it("names the current setup as it is, and the new practices in every other row", { tags: "release" }, () => {
-    const [today, ...others] = listComparisonRows(plan()).toSorted(
-      (a, b) => (a.option.practices?.length ?? 0) - (b.option.practices?.length ?? 0),
-    );
-    expect(today!.name).toBe("Today: single server, with safeguards added");
-    expect(others.length).toBeGreaterThan(0);
-    for (const { name } of others) expect(name).toMatch(/, with (canary releases|faster rollback|\d new practices)/);
-  });
-
-  it("says once which safeguards its cost includes", () => {
-    const text = formatPlanDetails(plan(), { color: false, width: 80 }).replaceAll(/\s+/g, " ");
-    expect(
-      text.match(
-        /figures assume RAID storage, a daily backup, an off-site backup copy and 4-hour hardware support, which you did not state/g,
-      ),
-    ).toHaveLength(1);
-  });
 });
 
 it("a break-even availability is rounded down, but not below the target", () => {

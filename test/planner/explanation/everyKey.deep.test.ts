@@ -14,6 +14,7 @@ import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { extractPlanRequirements } from "../../../src/planner/request/planRequirements.js";
 import { QUESTION_FIELDS } from "../../../src/scenario/question/questionSchema.js";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
 const REQUEST = `
@@ -208,7 +209,7 @@ it.each(Object.keys(QUESTION_FIELDS))("%s must be taken as flags before a plan, 
   expect(evaluateAll({ ...parse(REQUEST), [key]: {} }).problems).toMatchObject([{ path: key }]);
 });
 
-it.each(Object.entries(EXTREME))(
+it.each(sampleCases(8, Object.entries(EXTREME), 1))(
   "%s changes the plan, is refused for its reason, or is reported as ignored",
   (key, value) => {
     const path = key.split(".");

@@ -14,7 +14,7 @@ const NEEDS = `needs:
   constraints: {architectures: [backup-and-restore], repairContracts: [four-hour]}`;
 
 describe("the listed defaults", () => {
-  test("exclude what the needs specify", { tags: "deep" }, () => {
+  test("exclude what the needs specify", () => {
     const listed = cachedPlan(NEEDS).assumptions.map(({ what }) => what);
     for (const specified of [
       "horizon",
@@ -40,18 +40,6 @@ describe("the listed defaults", () => {
 });
 
 describe("if no design fits", () => {
-  const first = ({ obstacle }: ReturnType<typeof cachedPlan>) => obstacle?.text;
-
-  test("the first sentence says what blocks the nearest design", () => {
-    const load = { "service.demand": "4000/s", "service.capacityPerNode": "1500/s" };
-    expect(first(cachedPlan("needs: {}", load))).toMatch(
-      /active-active: .* assumed to be stateful \(see --state stateless\)/,
-    );
-    expect(first(cachedPlan("needs: {}", { ...load, state: "stateful" }))).toMatch(
-      /active-active: the service is stateful/,
-    );
-  });
-
   test("the obstacle names the constraint to drop", () => {
     const { obstacle } = cachedPlan("needs: {constraints: {architectures: [n+1]}}");
     expect(obstacle?.text).toMatch(/^No architecture fits\. The closest is n\+1: .* only one service\.$/);

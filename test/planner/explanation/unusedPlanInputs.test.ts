@@ -5,7 +5,7 @@ import { cachedPlan } from "../planHelpers.js";
 const PAIR = "constraints: {architectures: [active-passive], maxNodes: 2, repairContracts: [four-hour]}";
 const listIgnored = (text) => cachedPlan(text).warnings.map(({ field }) => field);
 
-it("a plan names the fields that it ignores", { tags: "deep" }, () => {
+it("a plan names the fields that it ignores", () => {
   const text = `
 nodes: 5
 horizon: 20y

@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { toPlanRequest, unwrapOrThrowScenarioError } from "../../../src/api/argumentValidation.js";
-import { mapDecisions, toWinningDesign } from "../../../src/planner/advice/map/decisionMap.js";
+import { mapDecisions } from "../../../src/planner/advice/map/decisionMap.js";
 import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
 import type { ScenarioOverrides } from "../../../src/scenario/commandLineOverrides.js";
 import { sampleCases } from "../../sampling.js";
@@ -44,7 +44,7 @@ const QUESTIONS: readonly (readonly [name: string, rto: number | null, cost: num
 ];
 
 describe("the decision map", () => {
-  it.each(QUESTIONS)("has in each cell what a fresh plan recommends, for %s", (_, rto, cost, ask) => {
+  it.each(sampleCases(3, QUESTIONS))("has in each cell what a fresh plan recommends, for %s", (_, rto, cost, ask) => {
     const result = mapDecisions(search(ask(rto, cost)));
     if (!("map" in result)) throw new Error(result.mapOmitted);
     const { rtos, downtimeCostsPerHour: costs, designs, cells, own } = result.map;
@@ -56,14 +56,5 @@ describe("the decision map", () => {
       const flags = ask(rtos[column] ?? null, costs[row]!);
       expect(designs[cells[row]![column] ?? -1]?.id, JSON.stringify(flags)).toBe(search(flags).chosen?.candidate.id);
     }
-  });
-
-  it.each([
-    [{}, ["async-failover"]],
-    [{ "needs.constraints.automaticSiteFailover": "true" }, undefined],
-  ])("names a risk only if the targets force it, given %j", { tags: "release" }, (flags, risks) => {
-    const targets = { "objectives.rto": "30m", "objectives.rpo": "15m", "needs.survive": "site" };
-    const { chosen, requirements } = search({ ...targets, ...flags });
-    expect(toWinningDesign(chosen!.candidate, requirements).risks).toEqual(risks);
   });
 });

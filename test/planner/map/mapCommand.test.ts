@@ -1,9 +1,11 @@
 // @module-tag deep
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { planResultSchema } from "../../../src/results/planResultSchema.js";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 
 const CONSTRAINTS = "constraints: {architectures: [backup-and-restore, active-passive]}";
 const SHOP = `title: <b>R&D shop\nscope: cluster\nneeds: {objectives: {rto: 2d}, ${CONSTRAINTS}}`;
@@ -16,20 +18,18 @@ async function runPlan(text: string, flags: string) {
 }
 
 describe("the map of hasim plan", () => {
-  it.each([
-    ["--draw map --chart", "map.svg"],
-    ["--report", "plan.html"],
-  ])("is written by %s, with the title as text", { tags: "release" }, async (flags, file) => {
+  it.each(
+    sampleCases(2, [
+      ["--draw map --chart", "map.svg"],
+      ["--report", "plan.html"],
+    ]),
+  )("is written by %s, with the title as text", async (flags, file) => {
     const { code, stdout, read } = await runPlan(SHOP, `${flags} ${file}`);
     expect(code).toBe(0);
     expect(planResultSchema.shape.map.parse(JSON.parse(stdout).map).designs.length).toBeGreaterThan(1);
     expect(read(file)).toContain("Yours is framed");
     expect(read(file)).toContain("&lt;b&gt;R&amp;D");
     expect(read(file)).not.toContain("<b>R");
-  });
-
-  it("is not computed for another chart", { tags: "release" }, async () => {
-    expect(JSON.parse((await runPlan(SHOP, "--chart front.vl.json")).stdout)).not.toHaveProperty("map");
   });
 
   it.each([
@@ -42,11 +42,5 @@ describe("the map of hasim plan", () => {
       stderr: expect.stringContaining(reason),
       files: ["x.yaml"],
     });
-  });
-
-  it("is left out of a report, with the reason, where there is none", { tags: "release" }, async () => {
-    const { stdout, read } = await runPlan(COVERS_ALL, "--report plan.html");
-    expect(JSON.parse(stdout).mapOmitted).toContain("covers: all");
-    expect(read("plan.html")).toContain("There is no decision map");
   });
 });

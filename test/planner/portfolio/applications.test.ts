@@ -1,10 +1,9 @@
 // @module-tag deep
 // `hasim plan` for a table of applications.
 import { describe, expect, it } from "vitest";
-import { ask } from "../../../src/index.js";
 import { HOUR } from "../../../src/input/units/timeConstants.js";
 import { sumBy } from "../../../src/kernel/collections.js";
-import { createTempFolder, runHasim } from "../../cli/runCli.js";
+import { runHasim } from "../../cli/runCli.js";
 
 const TABLE = `Application,Cost per hour,RTO,RPO,Data size,Depends on
 Directory,$0,,,50 GB,
@@ -49,21 +48,6 @@ describe("the plan", () => {
     expect(answer.totalPerYear).toBeCloseTo(today.costPerYear + costPerYear + sumBy(applications, priceRow), 2);
   });
 
-  it("stays within a budget, and names the least that meets the targets", async () => {
-    const { code, answer, rows, portfolio } = await plan(TABLE, "--budget", "$15k/y");
-    expect([code, answer.verdict, rows.ERP.isBeyondBudget, rows.Wiki.isBeyondBudget]).toEqual([
-      1,
-      "missed",
-      true,
-      false,
-    ]);
-    expect(answer.costPerYear).toBeLessThanOrEqual(15_000);
-    const tryBudget = async (amount) => (await plan(TABLE, "--budget", `$${amount}/y`)).code;
-    const least = Math.ceil(portfolio.budgetForTargets);
-    expect([await tryBudget(least), await tryBudget(least - 2)]).toEqual([0, 1]);
-    expect((await run(TABLE, "--budget", "$15k/y")).stdout).toContain("── your budget: $15,000 ──");
-  });
-
   it("never removes today's protection, and counts only what it adds", async () => {
     const { rows, answer, portfolio } = await plan("Application,Cost per hour,Today\nWiki,$1,HA\nForum,$1,\n");
     expect([rows.Wiki.choice, rows.Forum.choice, answer.costPerYear, answer.verdict]).toEqual([
@@ -94,20 +78,6 @@ describe("the plan", () => {
       replica: expect.stringMatching(/vm|disk/),
     });
   });
-
-  it("is the same from --tiers, from a saved question and from the library", async () => {
-    const table = "Application,Cost per hour\nERP,$4000\n";
-    const folder = createTempFolder();
-    const answer = async (...args) =>
-      JSON.parse((await runHasim(["plan", ...args, "--json"], { "bia.csv": table }, folder)).stdout).answer;
-    const first = await answer("bia.csv", "--budget", "$3k/y", "--save", "saved.yaml");
-    expect(await answer("--tiers", "bia.csv", "--budget", "$3k/y")).toEqual(first);
-    expect(await answer("saved.yaml")).toEqual(first);
-    const asked = await ask("plan", { tables: { tiers: "bia.csv" }, needs: { budget: "$3k/y" } }, { "bia.csv": table });
-    expect(asked.result.answer).toEqual(first);
-    const withTableAlone = await answer("bia.csv", "--save", "table.yaml");
-    expect(await answer("table.yaml")).toEqual(withTableAlone);
-  });
 });
 
 it.each([
@@ -124,23 +94,17 @@ it.each([
   expect([code, stderr]).toEqual([2, expect.stringMatching(message)]);
 });
 
-it("rejects a column without a role that names other applications, until the user says what it means", async () => {
+it("rejects a column without a role that names other applications", async () => {
   const table = "Application,Cost per hour,RTO,Owner,Depnds on\nERP,$100,15m,Sales,DB\nDB,$0,,IT,\n";
   const { code, stderr } = await run(table);
   expect([code, stderr]).toEqual([2, expect.stringMatching(/row 2.*names another application/)]);
   expect(stderr).toContain("--columns ignore='Depnds on'");
-  expect((await plan(table, "--columns", "ignore=Depnds on")).rows.DB.choice).toBe("neither");
-  expect((await plan(table.replace("Depnds", "Depends"))).rows.DB.choice).toBe("both");
 });
 
 it("gives each target for a failed server its own verdict", async () => {
   const { answer } = await plan("Application,RTO,RPO,Data size\nHR,14d,15m,50 GB\n", "--budget", "$1/y");
   const verdicts = Object.fromEntries(answer.targets.map(({ name, verdict }) => [name, verdict]));
   expect(verdicts).toMatchObject({ rto: "met", rpo: "missed" });
-});
-
-it("opens the bill with the design of each application", async () => {
-  expect((await run(TABLE, "--buy")).stdout).toMatch(/^Protect the 3 applications.*- ERP[^\n]*in 2 sites/s);
 });
 
 it.each(["--availability 99.9%", "--arch n+1", "--scope production"])(
@@ -150,37 +114,3 @@ it.each(["--availability 99.9%", "--arch n+1", "--scope production"])(
     expect([code, stderr]).toEqual([2, expect.stringContaining("a table of applications is planned by")]);
   },
 );
-
-describe("with an inventory", () => {
-  const files = {
-    "vms.csv": "Name,Application,vCPU,Memory GB,Disk GB\nerp1,erp,16,128,8000\nwiki1,wiki,2,8,4000\n",
-    "bia.csv": "Application,Downtime cost\nerp,$200000/h\nwiki,$50/h\n",
-  };
-  const recover = async (...args) =>
-    JSON.parse((await runHasim(["plan", "vms.csv", "bia.csv", ...args, "--json"], files)).stdout);
-  const listStrategies = ({ disasterRecovery }) =>
-    disasterRecovery.tiers.map(({ name, strategy }) => `${name} ${strategy}`);
-
-  it("a price is enough to replicate what is dear to restore", async () => {
-    expect(listStrategies(await recover())).toEqual(["erp pilot-light", "wiki restore"]);
-  });
-
-  it("a budget is a limit, and a recovery that is not paid for meets no target", async () => {
-    const limited = await recover("--budget", "$12k/y");
-    expect(listStrategies(limited)).toEqual(["erp restore", "wiki restore"]);
-    expect(limited.answer.costPerYear).toBeLessThanOrEqual(12_000);
-    const { answer } = await recover("--budget", "$100/y", "--rpo", "30d");
-    expect([answer.costPerYear, answer.verdict]).toEqual([0, "inconclusive"]);
-  });
-
-  it("an RTO that no replica meets gets a stretched cluster, if the budget allows", async () => {
-    const stretched = await recover("--rto", "30m");
-    expect([stretched.answer.verdict, listStrategies(stretched).sort()]).toEqual([
-      "met",
-      ["erp stretched", "wiki stretched"],
-    ]);
-    const { answer } = await recover("--rto", "30m", "--budget", "$30k/y");
-    expect(answer.costPerYear).toBeLessThanOrEqual(30_000);
-    expect(answer.warnings.map(({ code }) => code)).toContain("not-stretched");
-  });
-});

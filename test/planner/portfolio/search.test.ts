@@ -9,6 +9,7 @@ import { findCheapestPlan, planWithinBudget } from "../../../src/planner/portfol
 import { measurePlan } from "../../../src/planner/portfolio/portfolio.js";
 import { searchPlans } from "../../../src/planner/portfolio/searchPlans.js";
 import { type CostRise, priceRises } from "../../../src/scenario/prices/outagePrice.js";
+import { sampleCases } from "../../sampling.js";
 
 const SHARED_COSTS = [0, 3000, 9000];
 
@@ -89,17 +90,20 @@ const measureAll = (problem) =>
 const sumTotal = ({ cost, loss }) => cost + loss;
 
 describe("up to five applications", () => {
-  it.each(range(20))("the choice equals that of trying every combination, with and without a budget (%d)", (seed) => {
-    const problem = generateProblem(seed, 1 + (seed % 5));
-    const all = measureAll(problem);
-    const { cost } = minBy(all, sumTotal);
-    for (const budget of [Infinity, 0.9 * cost, 0.6 * cost, 0.3 * cost]) {
-      const fitting = all.filter((one) => one.cost <= budget);
-      const { best, lowerBound } = searchPlans([problem], { weighsLoss: true, budget });
-      expect(best && sumTotal(best)).toBe(fitting[0] && sumTotal(minBy(fitting, sumTotal)));
-      expect(lowerBound).toBe(best ? sumTotal(best) : Infinity);
-    }
-  });
+  it.each(sampleCases(3, range(20)))(
+    "the choice equals that of trying every combination, with and without a budget (%d)",
+    (seed) => {
+      const problem = generateProblem(seed, 1 + (seed % 5));
+      const all = measureAll(problem);
+      const { cost } = minBy(all, sumTotal);
+      for (const budget of [Infinity, 0.9 * cost, 0.6 * cost, 0.3 * cost]) {
+        const fitting = all.filter((one) => one.cost <= budget);
+        const { best, lowerBound } = searchPlans([problem], { weighsLoss: true, budget });
+        expect(best && sumTotal(best)).toBe(fitting[0] && sumTotal(minBy(fitting, sumTotal)));
+        expect(lowerBound).toBe(best ? sumTotal(best) : Infinity);
+      }
+    },
+  );
 
   it.each(range(12))("it does so too if costs rise or fall during an outage (%d)", (seed) => {
     const problem = generateProblem(200 + seed, 1 + (seed % 4));

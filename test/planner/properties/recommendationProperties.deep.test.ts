@@ -1,7 +1,9 @@
 // @module-tag deep
+
 import fc from "fast-check";
 import { describe, test } from "vitest";
 import type { PlanRequirements } from "../../../src/planner/request/planRequirements.js";
+import { sampleCases } from "../../sampling.js";
 import {
   applyVariation,
   expectLooserIsCheaper,
@@ -66,7 +68,7 @@ needs:
   constraints: {architectures: [active-active], maxNodes: 4}`,
 };
 
-describe.each(Object.entries(REQUESTS))("%s", (_name, text) => {
+describe.each(sampleCases(6, Object.entries(REQUESTS)))("%s", (_name, text) => {
   const holds = (property: (problem: SelectionProblem, requirements: PlanRequirements) => void) =>
     fc.assert(
       fc.property(requirementsVariation, (change) =>
@@ -75,9 +77,7 @@ describe.each(Object.entries(REQUESTS))("%s", (_name, text) => {
       { numRuns: 100 },
     );
 
-  test("a higher downtime cost never raises the recommended downtime", { tags: "release" }, () =>
-    holds(expectMonotoneInDowntimeCost),
-  );
-  test("looser requirements never raise the cost", { tags: "release" }, () => holds(expectLooserIsCheaper));
+  test("a higher downtime cost never raises the recommended downtime", () => holds(expectMonotoneInDowntimeCost));
+  test("looser requirements never raise the cost", () => holds(expectLooserIsCheaper));
   test("a dominated candidate is never recommended", () => holds(expectNotDominated));
 });

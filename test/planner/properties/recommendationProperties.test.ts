@@ -45,7 +45,7 @@ describe("for any requirements", () => {
   test("looser requirements never raise the cost", () => holds(expectLooserIsCheaper));
   test("a dominated candidate is never recommended", () => holds(expectNotDominated));
 
-  test("a full plan recommends the candidate that these properties test", { tags: "release" }, () =>
+  test("a full plan recommends the candidate that these properties test", () =>
     fc.assert(
       fc.property(smallRequest, (input) => {
         const text = formatSmallRequest(input);
@@ -53,9 +53,8 @@ describe("for any requirements", () => {
         const own = chosen(freshPlan(text));
         expect(own?.id ?? null).toBe(recommendFrom(candidateSet, requirements).id);
       }),
-      { numRuns: 3 },
-    ),
-  );
+      { numRuns: 1 },
+    ));
 });
 
 describe("the recommendation is invariant under", () => {

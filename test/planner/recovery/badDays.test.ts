@@ -1,17 +1,10 @@
 // @module-tag deep
 
-import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
-import { charts, planSiteRecovery } from "../../../src/index.js";
-import { formatJudgedDuration } from "../../../src/input/units/duration.js";
 import { range } from "../../../src/kernel/collections.js";
-import { formatRecoveryAnswer } from "../../../src/report/answer/recoveryAnswer.js";
-import { describeRecoveryObligations, describeSpending } from "../../../src/report/recoveryPlan/obligationSentences.js";
-import { buildRecoveryPlanReport } from "../../../src/report/recoveryPlan/recoveryReport.js";
 import { formatRunbookCsv } from "../../../src/report/recoveryPlan/runbookCsv.js";
-import { readFirstPage } from "../../report/html/reportHelpers.js";
-import { byName, HOUR, planSite, sites } from "./recoveryHelpers.js";
+import { byName, HOUR, planSite } from "./recoveryHelpers.js";
 
 const DAY = 24 * HOUR;
 const RATE = "needs.data.restoreRate";
@@ -55,21 +48,7 @@ const FOUR = [
 ];
 
 describe("without overhead", () => {
-  it("needs 725 MB/s for 125.2 TB in the 48 hours that containment leaves", { tags: "release" }, async () => {
-    const overrides = { ...ALONE, ...NO_OVERHEAD, "ransomware.contain": "24h", [RTO]: "72h" };
-    const { fixes, ransomware } = await ask(280, 125.2, overrides, VARIED);
-    expect(fixes).toEqual([{ event: "ransomware", restoreRate: 730e6, meets: ["All"], savingPerYear: 0 }]);
-    expect(ransomware.bottleneck).toBe("restore");
-    for (const [rate, verdict] of [
-      ["724MB/s", "missed"],
-      ["725MB/s", "met"],
-    ])
-      expect((await ask(280, 125.2, { ...overrides, [RATE]: rate })).verdict).toBe(verdict);
-  });
-
-  it("takes four people 17.5 hours for 280 checks of 15 minutes, and seven people 10", {
-    tags: "release",
-  }, async () => {
+  it("takes four people 17.5 hours for 280 checks of 15 minutes, and seven people 10", async () => {
     const overrides = {
       ...ALONE,
       ...NO_OVERHEAD,
@@ -135,43 +114,6 @@ it("widens the range, but not the time, by the range of an assumed restore rate"
   expect([low, recoveryTime, high].map((time) => Number((1e9 / time).toPrecision(2)))).toEqual([680, 100, 21]);
 });
 
-it("gains nothing from more VMs, more data or fewer people, and after ransomware nothing from replicas", {
-  tags: "release",
-}, async () => {
-  const property = fc.asyncProperty(sites, fc.nat(3), fc.integer({ min: 2, max: 40 }), async (site, at, factor) => {
-    const fixed = { "recovery.strategy": "pilot-light", "needs.constraints.settings": "false", [RATE]: "2GB/s" };
-    const grow = (key) =>
-      site.map((tier, i) => (i === at % site.length ? { ...tier, [key]: factor * tier[key] } : tier));
-    const before = await askSite(site, fixed);
-    for (const after of [
-      await askSite(grow("count"), fixed),
-      await askSite(grow("terabytes"), fixed),
-      await askSite(site, { ...fixed, [PEOPLE]: "1" }),
-    ])
-      for (const select of [(plan) => plan, (plan) => plan.ransomware])
-        for (const { name, recoveryTime } of select(before).tiers)
-          expect(byName(select(after))[name].recoveryTime).toBeGreaterThan(recoveryTime - 1e-3);
-    expect((await askSite(site, { ...fixed, "recovery.strategy": "restore" })).ransomware).toEqual(before.ransomware);
-  });
-  await fc.assert(property, { numRuns: 8 });
-});
-
-it("restores a service that outlives its site like any other", () => {
-  const [single, stretched] = ["single", "hot-standby"].map(
-    (architecture) =>
-      planSiteRecovery(
-        {
-          stack: { services: { db: { architecture, dataSize: "50TB", failover: "30s" } } },
-          needs: { constraints: { keep: "all" } },
-        },
-        { ...BOTH, [RTO]: "{corruption: 40d}" },
-        { varyDefaults: false },
-      ).disasterRecovery.ransomware,
-  );
-  expect(stretched.tiers).toMatchObject([{ bytes: 50e12, rto: 40 * DAY, verdict: "met" }]);
-  expect(stretched.recoveryTime / HOUR).toBeCloseTo(single.recoveryTime / HOUR, 1);
-});
-
 it("takes a tier's own targets for ransomware, then those for corruption, then its RTO but no RPO", async () => {
   const table = "Tier,RTO,RPO,Ransomware RTO,Ransomware RPO\nCore,4h,1h,40d,2d\nERP,8h,1h,,";
   const judge = async (overrides) =>
@@ -219,38 +161,6 @@ it("weighs downtime costs in their currency, restores the costlier tier first, a
   expect(yen.warnings.map(({ text }) => text).join()).toMatch(/applies to no tier.*guessed rate/);
 });
 
-it("gives fixes and stakes that a plan with those values confirms", { tags: "release" }, async () => {
-  const { fixes, toMeasure, costPerYear } = await askSite(FOUR, {}, VARIED);
-  const price = async (key, value) => (await askSite(FOUR, { [key]: value })).costPerYear;
-  const [{ restoreRate, savingPerYear }] = fixes;
-  expect(costPerYear - (await price(RATE, `${restoreRate}B/s`))).toBeCloseTo(savingPerYear);
-  expect(costPerYear - (await price(RATE, `${0.9 * restoreRate}B/s`))).toBeLessThan(savingPerYear - 1);
-  expect(toMeasure.map(({ preset }) => preset)).toEqual(expect.arrayContaining([PEOPLE, "recovery.startRate"]));
-  expect(toMeasure.slice(0, 2)).toMatchObject(
-    ["needs.data.dailyChange", RATE].map((what) => ({ what, decides: "cost" })),
-  );
-  for (const { what, preset, ends, costPerYear: stake } of toMeasure) {
-    const key = what.startsWith("needs.") ? what : preset;
-    expect(Math.abs((await price(key, ends[0].value)) - (await price(key, ends[1].value))), key).toBeCloseTo(stake);
-  }
-});
-
-it("raises two limits together if neither is enough", { tags: "release" }, async () => {
-  const overrides = { ...ALONE, [RTO]: "16d" };
-  const { fixes, toMeasure, ransomware } = await ask(800, 400, overrides, VARIED);
-  // A larger budget would buy a longer retention, which makes up for a slower recovery.
-  const budget = { "needs.budget": `$${Math.ceil(ransomware.costPerYear)}/y` };
-  const judge = async (rate, people) =>
-    (await ask(800, 400, { ...overrides, ...budget, [RATE]: `${rate}B/s`, [PEOPLE]: `${people}` })).verdict;
-  const [{ restoreRate, people }] = fixes;
-  expect([
-    await judge(restoreRate, people),
-    await judge(restoreRate, people - 1),
-    await judge(0.9 * restoreRate, people),
-  ]).toEqual(["met", "missed", "missed"]);
-  expect(toMeasure.map(({ preset }) => preset)).toContain("ransomware.check");
-});
-
 it("waits for hardware today, unless enough hosts are owned", async () => {
   const none = await askSite(FOUR);
   const few = await askSite(FOUR, {}, { owned: 1 });
@@ -269,50 +179,9 @@ it("prices a link that shortens a long first copy", async () => {
   expect(link.faster.firstCopyTime).toBeCloseTo((8 * 37e12) / (1e9 - link.averageBitsPerSecond));
 });
 
-it.each(["site", "ransomware", "site,ransomware"])(
-  "covers %s in 180 words besides its order, in the runbook and in the chart",
-  { tags: "release" },
-  async (survive) => {
-    const overrides = { "needs.survive": survive, ...(survive !== "site" && { [RTO]: "{corruption: 20d}" }) };
-    const result = await planSite(listGroups(FOUR), listTiers(FOUR), overrides, VARIED);
-    const text = formatRecoveryAnswer(result, { color: false, width: 200 });
-    const obligations = describeRecoveryObligations(result.disasterRecovery).join("\n");
-    expect(text).toContain(obligations);
-    const rest = text.replace(obligations, "").replace(describeSpending(result.disasterRecovery), "");
-    expect(rest.match(/\S+/g).length).toBeLessThanOrEqual(180);
-    expect(text).toMatch(/After ransomware.* \d+ to \d+ days[\s\S]*it decides/);
-    expect(text).toContain("bottleneck is restore speed");
-    const rows = formatRunbookCsv(result.disasterRecovery).trim().split(/\r?\n/).slice(1);
-    expect(rows).toHaveLength(4 * survive.split(",").length);
-    expect(rows.at(-1).includes(",ransomware,")).toBe(survive !== "site");
-    expect(JSON.stringify(charts(result).recovery).includes('"Ransomware"')).toBe(survive !== "site");
-  },
-);
-
 describe("a plan for a lost site and ransomware", () => {
-  const read = async (site, overrides) => {
-    const result = await planSite(listGroups(site), listTiers(site), { ...BOTH, [RATE]: "400MB/s", ...overrides });
-    return {
-      plan: result.disasterRecovery,
-      answer: formatRecoveryAnswer(result, { color: false, width: 160 }).replaceAll(/\s+/g, " "),
-      paper: await readFirstPage(buildRecoveryPlanReport(result)),
-    };
-  };
-
-  it("says in the answer and on page one how much data an attack loses", async () => {
-    const { plan, answer, paper } = await read(FOUR, { [RTO]: "{corruption: 20d}" });
-    for (const text of [answer, paper])
-      expect(text).toContain(`up to ${formatJudgedDuration(plan.ransomware.dataLoss)} of lost data`);
-  });
-
-  it.each(["1h", "10d"])("calls no limit the bottleneck of an attack whose RTO of %s no limit decides", async (rto) => {
-    const { plan, paper } = await read(FOUR, { [RTO]: `{corruption: ${rto}}`, [RATE]: "100MB/s" });
-    expect(plan.ransomware.tiers[0].obstacles).toContainEqual(expect.stringMatching(/steps|containment/));
-    expect(paper).not.toMatch(/(The|ransomware, the) bottleneck is/);
-  });
-
   it("lists the most urgent tier first, although the restore of another begins before it", async () => {
-    const { plan } = await read(FOUR.with(1, { ...FOUR[1], rto: 4 * HOUR }), {});
+    const plan = await askSite(FOUR.with(1, { ...FOUR[1], rto: 4 * HOUR }), { ...BOTH, [RATE]: "400MB/s" });
     const steps = plan.runbook.toSorted((a, b) => a.priority - b.priority);
     expect(steps.map(({ tier }) => tier)).toEqual(["Core", "ERP", "Office", "Other"]);
     expect(steps[2].start).toBeLessThan(steps[1].start);

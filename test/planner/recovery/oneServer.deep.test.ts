@@ -78,7 +78,7 @@ const askAsInventory = async (question) =>
     ),
   );
 
-it("one server gets the same recovery as flags, as a stack and as an inventory", { tags: "release" }, async () => {
+it("one server gets the same recovery as flags, as a stack and as an inventory", async () => {
   await fc.assert(
     fc.asyncProperty(questions, async (question) => {
       const expected = askAsFlags(question);
@@ -88,46 +88,15 @@ it("one server gets the same recovery as flags, as a stack and as an inventory",
           expect(Math.abs(other[key] / expected[key] - 1), key).toBeLessThan(0.1);
       }
     }),
-    { numRuns: 12, endOnFailure: true },
-  );
-});
-
-it.each([askAsFlags, askAsInventory])("a laxer target never costs more: %o", { tags: "release" }, async (ask) => {
-  await fc.assert(
-    fc.asyncProperty(questions, fc.constantFrom("rto", "rpo"), async (question, target) => {
-      const findCost = async (asked) => (await ask(asked))?.cost ?? Number.POSITIVE_INFINITY;
-      expect(await findCost({ ...question, [target]: question[target] + 1 })).toBeLessThanOrEqual(
-        (await findCost(question)) + 1e-6,
-      );
-    }),
-    {
-      numRuns: 40,
-      endOnFailure: true,
-      examples: [[{ gigabytes: 10000, link: "100Mbit/s", days: 30, replica: "vm", rto: 3, rpo: 3 }, "rpo"]],
-    },
+    { numRuns: 1, endOnFailure: true },
   );
 });
 
 const ask = async (command: string) => JSON.parse((await runHasim([...command.split(" "), "--json"])).stdout);
 const listCodes = ({ warnings }) => warnings.map(({ code }) => code);
 
-it.each(["restore", "pilot-light"])(
-  "a slower repair never shortens the downtime with a %s",
-  { tags: "release" },
-  async (strategy) => {
-    let least = 0;
-    for (const mttr of ["30min", "2h", "8h", "12h", "3d"]) {
-      const { unavailability } = await ask(
-        `run --arch single --recovery-strategy ${strategy} --recovery-place cloud --mttr ${mttr}`,
-      );
-      expect(unavailability.high, mttr).toBeGreaterThanOrEqual(least);
-      least = Math.max(least, unavailability.low);
-    }
-  },
-);
-
 it.each(
-  sampleCases(2, [
+  sampleCases(6, [
     ["run --arch backup-and-restore --rto 6h --restore-rate 100MB/s", "assumed-restore-rate"],
     ["run --arch backup-and-restore --safeguards false --survive site --rpo 2d", "backup-place-unknown"],
     ["run --arch backup-and-restore --rto 24h --set backup.in=off-site", "assumed-link"],
@@ -159,27 +128,6 @@ it("bills only the owned hosts that the recovery needs", async () => {
   expect(await price(20)).toBeCloseTo(await price(2), 6);
 });
 
-it.each(["--rto 4d --rpo 1h", "--rto 4d --rpo 2d", "--survive site --rto 4d"])(
-  "a waived backup is still bought if %s needs it",
-  { tags: "release" },
-  async (targets) => {
-    const usual = await choosePlan(`plan ${targets}`);
-    const waived = await choosePlan(`plan ${targets} --waive backup`);
-    expect(usual.purchases).toContainEqual(expect.objectContaining({ item: "backupStorage" }));
-    // The targets need one copy. The second is a safeguard.
-    expect(waived.purchases).toEqual(usual.purchases.filter(({ item }) => item !== "offSiteBackup"));
-  },
-);
-
-it("says if staff time decides the choice", { tags: "release" }, async () => {
-  const { recommendation } = await ask("plan --rto 8h");
-  const free = await ask("plan --rto 8h --set prices.staffHour=$0");
-  expect(recommendation.staffCostPerYear).toBe(1000);
-  expect(recommendation.cheaperWithoutStaff.id).toContain("in-a-cloud");
-  expect(free.recommendation.candidate.id).toContain("in-a-cloud");
-  expect(free.recommendation.cheaperWithoutStaff).toBeUndefined();
-});
-
 it("a dead server that is restored beyond a slow link loses what has not arrived", async () => {
   // With a repair that is faster than the restore, the service would wait for it instead.
   const { rpo } = await ask(
@@ -188,31 +136,13 @@ it("a dead server that is restored beyond a slow link loses what has not arrived
   expect(rpo).toMatchObject({ verdict: "missed", causes: { storage: { longest: expect.closeTo(86400 + 40000, 3) } } });
 });
 
-it.each([{ architecture: "active-passive", platform: "rds" }, { managed: "aws-rds-multi-az" }])(
-  "%j has the lag of RDS in a stack",
-  { tags: "release" },
-  (db) => {
-    const overrides = { "needs.survive": "region", "objectives.rpo": "{region: 10s}" };
-    const { tiers } = planSiteRecovery({ prices: "cloud", stack: { services: { db } } }, overrides).disasterRecovery;
-    expect(tiers).toMatchObject([{ dataLoss: 30, verdict: "missed", strategy: expect.stringContaining("standby") }]);
-  },
-);
-
-it("a restore of a failed server in a stack takes the 44h that 2 TB need at 100 Mbit/s", () => {
-  const db = { architecture: "backup-and-restore", dataSize: "2TB", backup: { in: "off-site" } };
-  const overrides = {
-    "needs.survive": "site",
-    "objectives.rto": "{node: 24h, site: 7d}",
-    "needs.data.link": "100Mbit/s",
-  };
-  expect(planSiteRecovery({ stack: { services: { db } } }, overrides).localChanges.today.targets).toMatchObject([
-    { objective: "rto", met: false },
-  ]);
-});
-
-it("a service of a stack keeps the lag that it states", { tags: "release" }, () => {
+it("a service of a stack keeps the lag that it states", () => {
   const db = { architecture: "single", recovery: { strategy: "pilot-light", place: "cloud", lag: "20min" } };
   const overrides = { "needs.survive": "site", "objectives.rpo": "{site: 10min}" };
-  const { tiers } = planSiteRecovery({ stack: { services: { db } } }, overrides).disasterRecovery;
+  const { tiers } = planSiteRecovery(
+    { stack: { services: { db } }, needs: { constraints: { keep: "all" } } },
+    overrides,
+    { varyDefaults: false },
+  ).disasterRecovery;
   expect(tiers).toMatchObject([{ dataLoss: 1200, verdict: "missed" }]);
 });

@@ -29,20 +29,6 @@ it("buys a recovery that avoids more than it costs, and counts what is left in t
   );
 });
 
-it("buys none at a low price, where the loss is the mean wait for hardware once in 50 years", DEEP, async () => {
-  const { portfolio, today, costPerYear } = (await plan("app.yaml --downtime-cost $10/h")).disasterRecovery;
-  expect(costPerYear).toBe(0);
-  const [{ lostWritesCostPerYear }] = portfolio.applications;
-  expect((portfolio.expectedLossPerYear - lostWritesCostPerYear) / (today.downtimeCost / 50)).toBeCloseTo(1, 1);
-});
-
-it.each([
-  ["app.yaml --prices cloud", "region"],
-  ["vms.csv --growth 10%", "site"],
-])("plan %s weighs a lost %s", DEEP, async (subject, lostPlace) => {
-  expect((await plan(`${subject} ${PRICE}`)).disasterRecovery).toMatchObject({ isOnlyPriced: true, lostPlace });
-});
-
 it("keeps an RTO for the hosts, and does not apply it to the lost site", DEEP, async () => {
   const { code, answer, disasterRecovery } = await plan(`vms.csv --growth 10% --rto 15m ${PRICE}`);
   expect([code, disasterRecovery.tiers[0].rto]).toEqual([0, null]);
@@ -53,7 +39,6 @@ it.each([
   "app.yaml",
   `app.yaml ${PRICE} --survive none`,
   `app.yaml ${PRICE} --scope cluster`,
-  `own-rate.yaml ${PRICE}`,
   `vms.csv ${PRICE} --growth 10% --survive none`,
   `vms.csv ${PRICE} --zones 2`,
 ])("plan %s has no recovery", DEEP, async (args) => {

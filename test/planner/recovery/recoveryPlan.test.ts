@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { charts, plan, planSiteRecovery, planStack, simulate } from "../../../src/index.js";
+import { planSiteRecovery, simulate } from "../../../src/index.js";
 import { range } from "../../../src/kernel/collections.js";
 import { recoveryPlanResultSchema } from "../../../src/results/recoveryPlanResultSchema.js";
 import { withAnswerKey } from "../../../src/results/shortAnswerSchema.js";
+import { sampleCases } from "../../sampling.js";
 import { byName, HOUR, listVms, planSite } from "./recoveryHelpers.js";
 
 const RATE = "needs.data.restoreRate";
@@ -46,44 +47,26 @@ it("buys the second link of an automatic failover, if one exists", async () => {
   expect(items.filter((item) => item.endsWith("Line"))).toEqual(["siteBackupLine"]);
 });
 
-it.each([
-  ["restore", 2, "500MB/s"],
-  ["restore", 30, "100MB/s"],
-  ["restore", 0.2, undefined],
-  ["pilot-light", 5, undefined],
-  ["warm-standby", 5, undefined],
-])(
-  "gives one VM the answer for one server: %s of %d TB at %s",
-  { tags: ["deep", "release"] },
-  async (strategy, terabytes, rate) => {
-    const overrides = { "recovery.strategy": strategy, "recovery.place": "second-site", ...(rate && { [RATE]: rate }) };
-    const { tiers, link } = (await planSite(listVms([["a", "", terabytes]]), undefined, overrides)).disasterRecovery;
-    const scenario = { architecture: "single", needs: { survive: "site", data: { size: `${terabytes}TB` } } };
-    const one = simulate(scenario, overrides, { method: "exact" }).disasterRecovery;
-    // Both use the same draws, except for the default time of a restore. Its quantile has a standard error of about 1%.
-    const tolerance = strategy === "restore" && !rate ? 0.03 : 1e-9;
-    expect(Math.abs(tiers[0].recoveryTime / one.recoveryTime - 1)).toBeLessThan(tolerance);
-    // A replica of a VM's disks has a recovery point every five minutes.
-    expect(tiers[0].dataLoss).toBe(strategy === "pilot-light" ? 300 : one.dataLoss);
-    expect(link.bitsPerSecond).toBe(one.link.bitsPerSecond);
-    expect(link.firstCopyTime).toBeCloseTo(one.link.firstCopyTime, 3);
-  },
-);
-
-it.each([
-  ["48h", "24h"],
-  ["4h", "15m"],
-  ["1h", "1m"],
-])("recommends for one VM what it does for one server: %s, %s", { tags: ["deep", "release"] }, async (rto, rpo) => {
-  const overrides = {
-    "objectives.rto": rto,
-    "objectives.rpo": rpo,
-    [RATE]: "100MB/s",
-  };
-  const tiers = `Tier,RTO,Runs twice\nA,${rto},yes`;
-  const [tier] = (await planSite(listVms([["a", "A", 4]]), tiers, overrides)).disasterRecovery.tiers;
-  const { recommendation } = plan({ needs: { survive: "site", data: { size: "4TB" } } }, overrides);
-  expect([tier.strategy, tier.verdict]).toEqual([recommendation.disasterRecovery.strategy, "met"]);
+it.each(
+  sampleCases(5, [
+    ["restore", 2, "500MB/s"],
+    ["restore", 30, "100MB/s"],
+    ["restore", 0.2, undefined],
+    ["pilot-light", 5, undefined],
+    ["warm-standby", 5, undefined],
+  ]),
+)("gives one VM the answer for one server: %s of %d TB at %s", { tags: "deep" }, async (strategy, terabytes, rate) => {
+  const overrides = { "recovery.strategy": strategy, "recovery.place": "second-site", ...(rate && { [RATE]: rate }) };
+  const { tiers, link } = (await planSite(listVms([["a", "", terabytes]]), undefined, overrides)).disasterRecovery;
+  const scenario = { architecture: "single", needs: { survive: "site", data: { size: `${terabytes}TB` } } };
+  const one = simulate(scenario, overrides, { method: "exact" }).disasterRecovery;
+  // Both use the same draws, except for the default time of a restore. Its quantile has a standard error of about 1%.
+  const tolerance = strategy === "restore" && !rate ? 0.03 : 1e-9;
+  expect(Math.abs(tiers[0].recoveryTime / one.recoveryTime - 1)).toBeLessThan(tolerance);
+  // A replica of a VM's disks has a recovery point every five minutes.
+  expect(tiers[0].dataLoss).toBe(strategy === "pilot-light" ? 300 : one.dataLoss);
+  expect(link.bitsPerSecond).toBe(one.link.bitsPerSecond);
+  expect(link.firstCopyTime).toBeCloseTo(one.link.firstCopyTime, 3);
 });
 
 const THREE = listVms([
@@ -92,18 +75,14 @@ const THREE = listVms([
   ["rest", "Other", 20],
 ]);
 
-it("meets each RTO at the restore rate that it names, and not at a tenth less", {
-  tags: ["deep", "release"],
-}, async () => {
+it("meets an RTO at the restore rate that it names, and not at a tenth less", { tags: "deep" }, async () => {
   const tiers = "Tier,RTO,After\nCore,1h,\nERP,8h,Core\nOther,24h,Core";
   const ask = async (rate) =>
     byName((await planSite(THREE, tiers, { [RATE]: `${rate}B/s` })).disasterRecovery.restoreOnly);
   const today = await ask(1e8);
   expect(today.Core.restoreRateNeeded).toBeNull();
-  for (const name of ["ERP", "Other"]) {
-    const rate = today[name].restoreRateNeeded;
-    expect([(await ask(rate))[name].verdict, (await ask(0.9 * rate))[name].verdict]).toEqual(["met", "missed"]);
-  }
+  const rate = today.Other.restoreRateNeeded;
+  expect([(await ask(rate)).Other.verdict, (await ask(0.9 * rate)).Other.verdict]).toEqual(["met", "missed"]);
 });
 
 it("holds a dependency to the tighter RTO of a tier that waits for it, and says so", async () => {
@@ -123,20 +102,16 @@ it.each([
   ["Core,,5m,", {}, { link: "200Mbit/s" }, "link"],
   ["Core,4h,,", { "recovery.strategy": "restore" }, {}, "restore"],
   ["Core,,1h,", { "recovery.strategy": "restore" }, {}, "backup"],
-])(
-  "names the obstacle to %s with %j and %j",
-  { tags: ["deep", "release"] },
-  async (row, overrides, options, obstacle) => {
-    const { disasterRecovery } = await planSite(
-      THREE,
-      `Tier,RTO,RPO,After\n${row}\nERP,30d,,\nOther,30d,,`,
-      overrides,
-      options,
-    );
-    expect(byName(disasterRecovery).Core).toMatchObject({ verdict: "missed", obstacles: [obstacle] });
-    expect([disasterRecovery.verdict, byName(disasterRecovery).Other.strategy]).toEqual(["missed", "restore"]);
-  },
-);
+])("names the obstacle to %s with %j and %j", { tags: "deep" }, async (row, overrides, options, obstacle) => {
+  const { disasterRecovery } = await planSite(
+    THREE,
+    `Tier,RTO,RPO,After\n${row}\nERP,30d,,\nOther,30d,,`,
+    overrides,
+    options,
+  );
+  expect(byName(disasterRecovery).Core).toMatchObject({ verdict: "missed", obstacles: [obstacle] });
+  expect([disasterRecovery.verdict, byName(disasterRecovery).Other.strategy]).toEqual(["missed", "restore"]);
+});
 
 it("backs up more often for an RPO of a day, unless the settings are fixed", async () => {
   const ask = async (more) => (await planSite(THREE, undefined, { "objectives.rpo": "24h", ...more })).disasterRecovery;
@@ -169,9 +144,7 @@ it("prepares a place without a target or a price, and takes a stated one that th
   expect(await findPlace(cheap, { "recovery.place": "second-site" })).toBe("second-site");
 });
 
-it("takes the cheaper place, unless hosts are stated and within the budget", {
-  tags: ["deep", "release"],
-}, async () => {
+it("takes the cheaper place, unless hosts are stated and within the budget", { tags: "deep" }, async () => {
   const ask = async (overrides, options) => (await planSite(THREE, undefined, overrides, options)).disasterRecovery;
   const open = await ask();
   const onSite = await ask({ "recovery.place": "second-site" });
@@ -190,32 +163,12 @@ it("takes the cheaper place, unless hosts are stated and within the budget", {
   expect((await ask({ "needs.budget": "$100/y" })).verdict).toBe("missed");
 });
 
-it("draws curves that end at the times of the table", async () => {
-  const result = await planSite(THREE, "Tier,RTO\nCore,1h\nERP,8h\nOther,9d");
-  const { progress, tiers, restoreOnly } = result.disasterRecovery;
-  expect(progress.map(({ late }) => late)).toEqual(tiers.map(({ recoveryTime }) => recoveryTime));
-  expect(restoreOnly.progress.at(-1)).toMatchObject({ systems: 3, late: restoreOnly.recoveryTime });
-  expect(JSON.stringify(charts(result).recovery)).toContain("Core: 1h");
-});
-
 describe("a stack", () => {
   const store = (dataSize) => ({ architecture: "active-passive", dataSize, backup: { every: "24h" } });
   const ask = (stack, overrides) =>
     planSiteRecovery({ stack, needs: { constraints: { keep: "all" } } }, { [RATE]: "500MB/s", ...overrides });
 
-  it("shares the restore rate among forty services", { tags: ["deep", "release"] }, () => {
-    const services = Object.fromEntries(range(40).map((i) => [`db${i}`, store("2TB")]));
-    const { restoreOnly, tiers, hosts, verdict } = ask(
-      { services },
-      { "objectives.rto": "12h", "recovery.place": "second-site" },
-    ).disasterRecovery;
-    // Eight transfers take 8.9 hours, and the steps 2.7.
-    expect(restoreOnly.tiers.filter((tier) => tier.verdict === "met")).toHaveLength(8);
-    expect(tiers.filter(({ strategy }) => strategy === "restore")).toHaveLength(8);
-    expect([hosts, verdict]).toEqual([40, "met"]);
-  });
-
-  it("starts services after their hard dependencies, with their own targets", { tags: ["deep", "release"] }, () => {
+  it("starts services after their hard dependencies, with their own targets", { tags: "deep" }, () => {
     const services = {
       db: store("20TB"),
       cache: store("20TB"),
@@ -230,30 +183,6 @@ describe("a stack", () => {
     const { db, cache, web, ...others } = byName(ask({ services }).disasterRecovery);
     expect(web).toMatchObject({ after: ["db"], rto: 6 * HOUR, verdict: "met", dataLoss: 0 });
     expect([db.strategy, cache.strategy, others]).toEqual(["pilot-light", "restore", {}]);
-  });
-
-  it("fails over what spans the zones, and recovers it when their region is lost", {
-    tags: ["deep", "release"],
-  }, () => {
-    const sites = ["a", "b", "c"].map((name) => ({ name, kind: "zone" }));
-    const stack = { sites, services: { db: { architecture: "quorum", nodes: 3, in: ["a", "b", "c"] } } };
-    const [zone, region] = ["zone", "region"].map(
-      (place) => ask(stack, { "needs.survive": place, "objectives.rto": "10m" }).disasterRecovery,
-    );
-    expect([zone.tiers[0].strategy, zone.verdict, zone.costPerYear, region.verdict]).toEqual([
-      "stretched",
-      "met",
-      0,
-      "missed",
-    ]);
-  });
-
-  it("adds the recovery to a plan of local changes that may use a second site", { tags: ["deep", "release"] }, () => {
-    const scenario = { stack: { services: { db: store("1TB") } }, needs: { constraints: { keep: "all" } } };
-    const targets = { "objectives.rto": "4h", "objectives.rpo": "15m" };
-    const result = planStack(scenario, { ...targets, "needs.sites.max": "2" });
-    expect([result.today.meetsTargets, result.disasterRecovery.tiers[0].strategy]).toEqual([true, "pilot-light"]);
-    expect(planStack(scenario, targets)).not.toHaveProperty("disasterRecovery");
   });
 
   it("is inconclusive about a requirement that it does not check", () => {

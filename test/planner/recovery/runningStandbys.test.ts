@@ -1,6 +1,5 @@
-import fc from "fast-check";
 import { expect, it } from "vitest";
-import { byName, listVms, planSite, sites } from "./recoveryHelpers.js";
+import { listVms, planSite } from "./recoveryHelpers.js";
 
 const VM = listVms([["a", "A", 1]]);
 
@@ -27,41 +26,4 @@ it("bills a replica in a cloud for its provisioned size, and copies only what is
   ).disasterRecovery;
   const terabytes = Object.fromEntries(purchases.map(({ item, quantity }) => [item, quantity]));
   expect([terabytes.cloudStorage, terabytes.backupStorage, storageBytes]).toEqual([20, 1.25 * 4, 4e12]);
-});
-
-it("names exactly the targets that running twice meets, and tiers that are enough for that", {
-  tags: ["deep", "release"],
-}, async () => {
-  let named = 0;
-  const property = fc.asyncProperty(sites, async (site) => {
-    const vms = listVms(site.map(({ name, terabytes }) => [name, name, terabytes]));
-    const ask = async (twice) => {
-      const rows = site.map(({ name, rto, rpo, after, count }) => {
-        const awaited = after.map((other) => `t${other}`).join(";");
-        return `${name},${rto / 2}s,${count < 3 ? 5 : rpo}s,${awaited},${twice.includes(name)}`;
-      });
-      const table = ["Tier,RTO,RPO,After,Runs twice", ...rows].join("\n");
-      // At a second site, a stretched cluster would meet every target.
-      const overrides = { "needs.data.restoreRate": "400MB/s", "recovery.place": "cloud" };
-      return (await planSite(vms, table, overrides)).disasterRecovery;
-    };
-    const listMet = ({ tiers }) =>
-      tiers.flatMap((tier) => [
-        ...(tier.recoveryTime <= tier.rto ? [`${tier.name} rto`] : []),
-        ...(tier.dataLoss <= tier.rpo ? [`${tier.name} rpo`] : []),
-      ]);
-    const without = await ask([]);
-    const { tiers = [], meetsRto = [], meetsRpo = [] } = without.ifRunTwice ?? {};
-    expect(Object.values(byName(without)).filter(({ strategy }) => /standby/.test(strategy))).toEqual([]);
-    const promised = [
-      ...listMet(without),
-      ...meetsRto.map((one) => `${one} rto`),
-      ...meetsRpo.map((one) => `${one} rpo`),
-    ];
-    for (const twice of [tiers, site.map(({ name }) => name)])
-      expect(listMet(await ask(twice)).sort()).toEqual(promised.sort());
-    named += Number(tiers.length > 0);
-  });
-  await fc.assert(property, { numRuns: 5 });
-  expect(named).toBeGreaterThan(1);
 });

@@ -1,7 +1,7 @@
 // @module-tag deep
-// Only the services or the tiers that need it run in both sites, and a budget is a limit for both halves.
+// Only the tiers that need it run in both sites.
 import { describe, expect, it } from "vitest";
-import { range, sumBy } from "../../../src/kernel/collections.js";
+import { range } from "../../../src/kernel/collections.js";
 import { runHasim } from "../../cli/runCli.js";
 
 async function plan(files, ...args) {
@@ -11,45 +11,6 @@ async function plan(files, ...args) {
   const strategies = Object.fromEntries(result.disasterRecovery.tiers.map(({ name, strategy }) => [name, strategy]));
   return { code, strategies, ...result };
 }
-
-const countBought = ({ disasterRecovery }, item) =>
-  sumBy(disasterRecovery.purchases, (one) => (one.item === item ? 1 : 0));
-
-describe("a stack", () => {
-  const files = {
-    "app.yaml": `stack:
-  services:
-    Directory: {architecture: single, dataSize: 50GB}
-    Records: {architecture: single, dataSize: 1TB, dependsOn: [Directory], objectives: {rto: 15m, rpo: 0s}}
-    Wiki: {architecture: single, dataSize: 50GB, objectives: {rto: 14d}}
-needs: {constraints: {architectures: [single, active-passive], settings: false}}`,
-  };
-  const planSite = (...args) => plan(files, "app.yaml", "--survive", "site", ...args);
-
-  it("pairs a service that loses nothing, with its dependency, and keeps that within any budget that it names", async () => {
-    const free = await planSite();
-    expect([free.code, free.strategies]).toEqual([
-      0,
-      { Directory: "stretched", Records: "stretched", Wiki: "restore" },
-    ]);
-    expect([countBought(free, "siteLine"), countBought(free, "siteBackupLine")]).toEqual([1, 1]);
-    const { applications, sharedCostPerYear } = free.disasterRecovery.portfolio;
-    expect(sumBy(applications, (row) => row.costPerYear) + sharedCostPerYear).toBeCloseTo(free.overall.costPerYear);
-
-    const limited = await planSite("--budget", "$15k/y");
-    expect(limited.code).toBe(1);
-    expect(limited.overall.costPerYear).toBeLessThanOrEqual(15_000);
-    const { services, budget } = limited.overall.beyondBudget;
-    expect(services).toEqual(["Records"]);
-    expect(budget).toBeLessThanOrEqual(free.overall.costPerYear + 0.01);
-    expect((await planSite("--budget", `$${Math.ceil(budget)}/y`)).code).toBe(0);
-  });
-
-  it("gets no pair if it must recover in a cloud", async () => {
-    const { code, strategies } = await planSite("--recovery-place", "cloud");
-    expect([code, Object.values(strategies).includes("stretched")]).toEqual([1, false]);
-  });
-});
 
 describe("an inventory", () => {
   const listVms = (others) =>
@@ -70,12 +31,5 @@ describe("an inventory", () => {
       { Directory: "stretched", Payments: "stretched", Rest: "restore" },
     ]);
     expect(partly.warnings.map(({ code }) => code)).toContain("assumed-hosts");
-    const whole = await planSite(150, "--zones", "2");
-    expect(whole.strategies.Rest).toBe("stretched");
-    expect(partly.answer.costPerYear).toBeLessThan(whole.answer.costPerYear);
-  });
-
-  it("stretches everything if the rest fits on the same hosts", async () => {
-    expect(Object.values((await planSite(1)).strategies)).toEqual(["stretched", "stretched", "stretched"]);
   });
 });

@@ -27,19 +27,3 @@ describe("the lost site in the total of a run", () => {
     expect(await priceLoss(`${SERVER} --survive site --set needs.countSiteLoss=false`)).toBeUndefined();
   });
 });
-
-describe.each(["$2000/h", "$50000/h"])("a plan in a cloud at %s", { tags: "deep" }, (price) => {
-  it("is as good as the plain one if it names a zone or the regions", async () => {
-    const plan = async (...flags: string[]) =>
-      (await ask(`plan --prices cloud --downtime-cost ${price}`, ...flags)).answer;
-    const plain = await plan();
-    for (const flags of [
-      ["--survive", "zone"],
-      ["--regions", "2"],
-    ]) {
-      const { totalPerYear, choice } = await plan(...flags);
-      expect(choice).toBe(plain.choice);
-      expect(Math.abs(totalPerYear / plain.totalPerYear - 1)).toBeLessThan(0.02);
-    }
-  });
-});

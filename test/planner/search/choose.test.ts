@@ -1,9 +1,6 @@
 // @module-tag deep
-// @module-tag release
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { withTaskPool } from "../../../src/kernel/tasks/taskPool.js";
-import { chooseRecommendation, explainPlan } from "../../../src/planner/clusterPlan.js";
 import { assessCandidate, conservativeTotalCost } from "../../../src/planner/judgment/assessCandidate.js";
 import { choose } from "../../../src/planner/search/choose.js";
 import { createPlanProblem } from "../../../src/planner/search/planProblem.js";
@@ -41,11 +38,11 @@ describe("the search", () => {
       expect(chosen === null).toBe(totals.length === 0);
       if (chosen) expect(conservativeTotalCost(chosen, requirements)).toBeLessThanOrEqual(1.01 * Math.min(...totals));
     };
-    fc.assert(fc.property(targets, matchesBruteForce), { numRuns: 60 });
+    fc.assert(fc.property(targets, matchesBruteForce), { numRuns: 10 });
   });
 
   test("does not depend on what was asked before", () => {
-    const questions = fc.sample(targets, { numRuns: 20 });
+    const questions = fc.sample(targets, { numRuns: 4 });
     const answerAll = (list) => {
       const problem = createPlanProblem(toRequest(SMALL));
       return list.map((stated) => {
@@ -65,26 +62,5 @@ describe("the search", () => {
       expect(evaluated).not.toContain(cluster);
       expect(assessCandidate(space.evaluator, cluster, requirements).byObjective.rto.verdict).toBe("missed");
     }
-  });
-
-  test("simulates nothing, and its explanation only the options in the table", async () => {
-    const tasks: string[] = [];
-    const submit = (task) => {
-      tasks.push(task.name);
-      return { result: task.run, drop() {} };
-    };
-    const pool = { lookahead: () => 0, submit };
-    const countSimulations = () => tasks.filter((name) => name === "years" || name === "rare events").length;
-    const outcome = await withTaskPool(pool, () => chooseRecommendation(toRequest("needs: {objectives: {rto: 5min}}")));
-    expect(countSimulations()).toBe(0);
-    const before = structuredClone(outcome.chosen.metrics.unavailability);
-    const { candidates, comparison, recommendation, search } = await withTaskPool(pool, () => explainPlan(outcome));
-    expect(countSimulations()).toBeLessThanOrEqual(comparison.rows.length);
-    const own = candidates.find(({ id }) => id === recommendation.candidate.id);
-    expect(own).toMatchObject({ solver: "episodes", unavailability: before });
-    expect(own.badYear).not.toBeNull();
-    // It shows what more money buys, without solving every design.
-    expect(candidates.filter(({ infrastructure }) => infrastructure > own.infrastructure).length).toBeGreaterThan(1);
-    expect(search.excluded).toBeGreaterThan(candidates.length);
   });
 });

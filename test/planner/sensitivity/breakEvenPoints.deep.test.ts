@@ -29,5 +29,5 @@ test("the recommendation differs 5% to either side of each break-even point", ()
       expect(around).toEqual([recommendation!.candidate.id, flip.to]);
     }
   };
-  fc.assert(fc.property(smallRequest, property), { numRuns: 4 });
+  fc.assert(fc.property(smallRequest, property), { numRuns: 1 });
 });

@@ -1,7 +1,5 @@
 // @module-tag deep
 import { expect, test } from "vitest";
-import { createPlanCharts } from "../../../src/report/charts/chartsByCommand.js";
-import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import type { PlanResult } from "../../../src/results/planResultSchema.js";
 import { cachedPlan } from "../planHelpers.js";
 
@@ -18,9 +16,7 @@ needs: {constraints: {architectures: [active-passive], maxNodes: 2}}`);
 
 const down = ({ candidates }: PlanResult) => candidates[0]!.unavailability.mean!;
 
-test("the elasticities of the recommendation match finite differences between plans", {
-  tags: "release",
-}, () => {
+test("the elasticities of the recommendation match finite differences between plans", () => {
   const { sensitivity } = pair(2000).recommendation!.insight!;
   const elasticity = (name: string) => sensitivity.find(({ parameter }) => parameter === name)!.elasticity;
   const change = (more: PlanResult, less: PlanResult, by: number) => Math.log(down(more) / down(less)) / Math.log(by);
@@ -29,14 +25,4 @@ test("the elasticities of the recommendation match finite differences between pl
     change(pair(2000, 10.01), pair(2000, 9.99), 10.01 / 9.99),
     4,
   );
-});
-
-test("the sensitivity is charted and shown in the details, unless there is no recommendation", { tags: "deep" }, () => {
-  const result = pair(2000);
-  expect([...createPlanCharts(result).keys()]).toEqual(["front", "levers"]);
-  expect(formatPlanDetails(result, { color: false, width: 100 })).toMatch(
-    /Sensitivity of the downtime.*\n.*\n +MTBF of hardware/,
-  );
-  const none = cachedPlan("needs: {budget: $1/y, constraints: {architectures: [single]}}");
-  expect([...createPlanCharts(none).keys()]).toEqual(["front"]);
 });

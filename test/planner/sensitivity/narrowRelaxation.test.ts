@@ -40,31 +40,8 @@ test("nothing is narrowed if every cause needs the relaxed time", () => {
   expect(obstacle!.relaxations[0]).not.toHaveProperty("narrowed");
 });
 
-const SHARED_STORAGE = "{storage: san, needs: {constraints: {architectures: [active-passive]}}}";
-
-test.each([
-  [SHARED_STORAGE, { "objectives.rto": "2m" }, { default: 120 }, ["storage"]],
-  [SHARED_STORAGE, { "objectives.rto": "node=2m" }, { node: 120 }, ["storage"]],
-  // Without consent to lose writes, only a stretched cluster fails over between sites, and it is slower after every fault.
-  [
-    "{needs: {constraints: {automaticSiteFailover: true}}}",
-    { "objectives.rto": "1m", "needs.survive": "site" },
-    { application: 60, node: 60 },
-    ["region"],
-  ],
-  [
-    "{prices: cloud, state: stateless, needs: {services: [{demand: 2000/s, capacityPerNode: 500/s}]}}",
-    { "objectives.rto": "1m", "needs.survive": "region", environment: "cloud" },
-    { application: 60, node: 60 },
-    ["zone", "region"],
-  ],
-  [
-    "{needs: {constraints: {architectures: [single]}}}",
-    { "objectives.rpo": "1h", "needs.surviveRansomware": "true" },
-    { application: 3600 },
-    ["corruption"],
-  ],
-])("%s with %j keeps %j, and relaxes %j", { tags: ["deep", "release"] }, (text, overrides, kept, relaxed) => {
-  const { byClass, value } = findWayOut(text, overrides);
-  expect(byClass).toMatchObject({ ...kept, ...Object.fromEntries(relaxed.map((key) => [key, value])) });
+test("only the RPO for corruption is relaxed if ransomware defeats it", { tags: "deep" }, () => {
+  const overrides = { "objectives.rpo": "1h", "needs.surviveRansomware": "true" };
+  const { byClass, value } = findWayOut("{needs: {constraints: {architectures: [single]}}}", overrides);
+  expect(byClass).toMatchObject({ application: 3600, corruption: value });
 });

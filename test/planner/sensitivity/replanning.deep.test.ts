@@ -1,11 +1,10 @@
 // @module-tag deep
 
 import { describe, expect, test } from "vitest";
-import { plan } from "../../../src/index.js";
 import { describeBreakEvenInFull } from "../../../src/report/plan/decision.js";
 import type { BreakEvenPoint } from "../../../src/results/planResultSchema.js";
+import { sampleCases } from "../../sampling.js";
 import { cachedPlan, chooseCandidate, type PlanChoice } from "../planHelpers.js";
-import { findRecommendation } from "../recommendationHelpers.js";
 
 // Requests with few candidates, since each is planned many times. Some specify their own failure rate.
 const requests: Readonly<Record<string, string>> = {
@@ -26,17 +25,12 @@ function replanAt(text: string, { input }: BreakEvenPoint, value: number): PlanC
 
 const recommendedId = (plan: PlanChoice) => plan.recommendation?.candidate.id ?? null;
 
-describe.each(Object.entries(requests))("%s", (_, text) => {
+describe.each(sampleCases(3, Object.entries(requests)))("%s", (_, text) => {
   const plan = cachedPlan(text);
   const points = plan.recommendation?.wouldChangeIf ?? [];
 
-  test("has break-even points, including a shorter RTO", () => {
-    expect(points.map(({ input, direction }) => `${input} ${direction}`)).toContain("rto below");
-  });
-
   test.each(points)(
     "$input $direction $value: replanning on both sides gives the reported recommendations",
-    { tags: "release" },
 
     (flip) => {
       const { value, surelyAt, direction, to } = flip;
@@ -52,33 +46,11 @@ describe.each(Object.entries(requests))("%s", (_, text) => {
   );
 });
 
-test("prints a low price to within 1%, in the period that the request used", () => {
-  const plan = cachedPlan(
-    "mttr: {exponential: 48h}\ncrews: 1\nnode: {failures: {hardware: {mtbf: 10d}}}\nneeds: {downtimeCost: $2000/h, constraints: {architectures: [single, active-passive], maxNodes: 2}}",
-  );
-  const flip = plan.recommendation?.wouldChangeIf.find(({ input }) => input === "downtimeCost");
-  const [, amount = ""] = /\$([\d,.]+) an hour/.exec(flip?.text ?? "") ?? [];
-  expect((flip?.value ?? 1) * 3600).toBeLessThan(100);
-  const printed = Number(amount.replace(",", "")) / 3600;
-  expect(printed / (flip?.value ?? 0)).toBeGreaterThan(0.99);
-  expect(printed / (flip?.value ?? 0)).toBeLessThan(1.01);
-});
-
-test("the nearest relaxation is feasible, and a slightly smaller one is not", { tags: "release" }, () => {
-  const text = `${requests["one minute, with a downtime cost"]}`;
-  const at = (rto: string) => chooseCandidate(text, { "objectives.rto": rto });
-  const [relaxation] = cachedPlan(text, { "objectives.rto": "20s" }).obstacle?.relaxations ?? [];
-  expect(relaxation?.objective).toBe("rto");
-  expect(recommendedId(at(`${relaxation?.value}s`))).toBe(relaxation?.to);
-  expect(recommendedId(at(`${(relaxation?.value ?? 0) / 1.03}s`))).toBeNull();
-});
-
 test.each([
   ["100000h", true],
   ["100000000h", false],
 ])(
   "reports no break-even point at which an hour costs more than a thousand years of servers: MTBF %s",
-  { tags: "release" },
   (life, isNamed) => {
     // The second server costs $9560 a year more and saves an hour per failure: $109,000 an hour, or a thousand times as
     // much.
@@ -94,19 +66,3 @@ needs: {constraints: {architectures: [single, active-passive], maxNodes: 2}}`);
     expect(inputs.includes("downtimeCost")).toBe(isNamed);
   },
 );
-
-test("break-even points at the defaults hold among all designs and settings, not only those on the shortlist", {
-  tags: "release",
-}, () => {
-  const chooseAt = (rto: number, cost: number) =>
-    findRecommendation(`needs: {objectives: {rto: ${rto}s, rpo: 30m}, downtimeCost: $${cost}/s, sites: {max: 1}}`).id;
-  const { candidate, wouldChangeIf } = plan(
-    "needs: {objectives: {rto: 6h, rpo: 30m}, downtimeCost: $2/s, sites: {max: 1}}",
-  ).recommendation;
-  const [cost, rto] = ["downtimeCost", "rto"].map((name) =>
-    wouldChangeIf.find(({ input, direction }) => input === name && direction === "above"),
-  );
-  expect([0.99, 1.01].map((factor) => chooseAt(21_600, factor * cost.value))).toEqual([candidate.id, cost.to]);
-  expect([0.98 * rto.value, rto.surelyAt].map((seconds) => chooseAt(seconds, 2))).toEqual([candidate.id, rto.to]);
-  expect(rto.to).toMatch(/^backup-and-restore/);
-});

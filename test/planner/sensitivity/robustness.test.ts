@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { describe, expect, test } from "vitest";
 import { overridePreset } from "../../../src/input/presets/catalog.js";
 import { getPreset } from "../../../src/input/presets/defaultsTracker.js";
@@ -9,6 +10,7 @@ import {
 } from "../../../src/planner/advice/sensitivity/assumptions/presetRange.js";
 import { chooseRecommendation, explainPlan } from "../../../src/planner/clusterPlan.js";
 import type { DecisiveAssumption } from "../../../src/results/planRobustnessSchema.js";
+import { sampleCases } from "../../sampling.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
 function choose(request: object, catalog = shippedCatalog) {
@@ -41,46 +43,51 @@ const pair = { needs: { objectives: { rto: "60s" }, constraints: only(["active-p
 const priced = { downtimeCost: "$30/min", constraints: only(["single"], ["next-business-day", "four-hour"]) };
 
 // The margin is a share of the break-even value: small for closed forms, and larger for simulations.
-describe.each([
-  { kind: "a step of the recovery", request: pair, preset: "safeguards.promotion", margin: 0.3 },
-  {
-    kind: "the failover success rate",
-    request: { environment: "none", needs: { ...pair.needs, objectives: { rto: "4min" } } },
-    preset: "operations.coverage",
-    margin: 0.03,
-  },
-  {
-    kind: "a repair time that matters only if failures overlap",
-    request: { needs: { ...pair.needs, objectives: { rto: "4h", compliance: "99.3%" } } },
-    preset: "witness.cloud.repair",
-    margin: 0.3,
-  },
-  {
-    kind: "a failure rate, against an availability target",
-    request: { environment: "none", needs: { objectives: { availability: "99.98%" }, constraints: only(["single"]) } },
-    preset: "failures.hardware.life",
-    margin: 0.1,
-  },
-  {
-    kind: "a repair time, against a rival",
-    request: { environment: "none", needs: { ...priced, downtimeCost: "$10/min" } },
-    preset: "repair.next-business-day.law",
-    margin: 0.1,
-  },
-  {
-    kind: "a price",
-    request: { environment: "none", needs: { ...priced, downtimeCost: "$8/min" } },
-    preset: "repair.four-hour.price",
-    margin: 0.03,
-  },
-  {
-    kind: "the environment's outage rate",
-    request: { environment: "datacenter", needs: { downtimeCost: "$200/min", constraints: only(["single"]) } },
-    preset: "environment.rangeFactor",
-    margin: 0.03,
-  },
-])("the break-even value of $kind", ({ request, preset, margin }) => {
-  test("separates the plans that keep the recommendation from those that do not", { tags: "release" }, () => {
+describe.each(
+  sampleCases(4, [
+    { kind: "a step of the recovery", request: pair, preset: "safeguards.promotion", margin: 0.3 },
+    {
+      kind: "the failover success rate",
+      request: { environment: "none", needs: { ...pair.needs, objectives: { rto: "4min" } } },
+      preset: "operations.coverage",
+      margin: 0.03,
+    },
+    {
+      kind: "a repair time that matters only if failures overlap",
+      request: { needs: { ...pair.needs, objectives: { rto: "4h", compliance: "99.3%" } } },
+      preset: "witness.cloud.repair",
+      margin: 0.3,
+    },
+    {
+      kind: "a failure rate, against an availability target",
+      request: {
+        environment: "none",
+        needs: { objectives: { availability: "99.98%" }, constraints: only(["single"]) },
+      },
+      preset: "failures.hardware.life",
+      margin: 0.1,
+    },
+    {
+      kind: "a repair time, against a rival",
+      request: { environment: "none", needs: { ...priced, downtimeCost: "$10/min" } },
+      preset: "repair.next-business-day.law",
+      margin: 0.1,
+    },
+    {
+      kind: "a price",
+      request: { environment: "none", needs: { ...priced, downtimeCost: "$8/min" } },
+      preset: "repair.four-hour.price",
+      margin: 0.03,
+    },
+    {
+      kind: "the environment's outage rate",
+      request: { environment: "datacenter", needs: { downtimeCost: "$200/min", constraints: only(["single"]) } },
+      preset: "environment.rangeFactor",
+      margin: 0.03,
+    },
+  ]),
+)("the break-even value of $kind", ({ request, preset, margin }) => {
+  test("separates the plans that keep the recommendation from those that do not", () => {
     const { id, decisive } = assess(request);
     expect(decisive.map((assumption) => assumption.preset)).toContain(preset);
     const point = decisive.find((assumption) => assumption.preset === preset)!;

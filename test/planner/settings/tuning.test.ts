@@ -1,7 +1,5 @@
 // @module-tag deep
 import { describe, expect, test } from "vitest";
-import { check, solve } from "../../../src/index.js";
-import { formatRecommendedScenario } from "../../../src/report/plan/recommendedScenario.js";
 import type { PlanResult } from "../../../src/results/planResultSchema.js";
 import { cachedPlan } from "../planHelpers.js";
 
@@ -15,19 +13,6 @@ needs:
 const settings = ({ recommendation }: PlanResult) => recommendation?.candidate.settings;
 
 describe("a setting that a plan tunes before buying more", () => {
-  test("appears in the exported scenario, costs what the plan says, and meets the objectives", {
-    tags: "release",
-  }, () => {
-    const planned = cachedPlan(LEDGER());
-    expect(settings(planned)).toBe("logs shipped every 5 min");
-    const exported = formatRecommendedScenario(planned)!;
-    expect(check(exported)).toEqual([]);
-    const { cost, rpo } = solve(exported);
-    const recommended = planned.candidates.find(({ id }) => id === planned.recommendation?.candidate.id);
-    expect(cost.infrastructure).toBeCloseTo(recommended!.infrastructure, 6);
-    expect(rpo?.verdict).toBe("met");
-  });
-
   test("is reported with its price and with what is missed without it", () => {
     const { because, purchases, takesForGranted } = cachedPlan(LEDGER()).recommendation!;
     expect(because[0]).toMatchObject({ decides: "settings", instead: "backup-and-restore/1/four-hour" });
@@ -36,14 +21,12 @@ describe("a setting that a plan tunes before buying more", () => {
     expect(takesForGranted).toContain("These settings are in place: log shipping every 5m.");
   });
 
-  test("is not chosen if it costs more than another server", { tags: "deep" }, () => {
+  test("is not chosen if it costs more than another server", () => {
     const expensive = cachedPlan(LEDGER("prices: {like: own-hardware, logArchive: $20k/y}"));
     expect(expensive.recommendation?.candidate.architecture).toBe("active-passive");
   });
 
-  test("is not changed if the constraints forbid it, which is named as the obstacle if nothing else helps", {
-    tags: "deep",
-  }, () => {
+  test("is not changed if the constraints forbid it, which is named as the obstacle if nothing else helps", () => {
     expect(cachedPlan(LEDGER("", ", settings: false")).recommendation?.candidate.architecture).toBe("active-passive");
     const alone = cachedPlan(LEDGER("", ", settings: false").replace(", active-passive]", "]"));
     expect(alone.recommendation).toBeNull();
@@ -62,18 +45,18 @@ describe("a setting that a plan tunes before buying more", () => {
     expect(relaxation?.value).toBeLessThan(71);
   });
 
-  test("is recognized as part of the current setup in the next plan", { tags: "deep" }, () => {
+  test("is recognized as part of the current setup in the next plan", () => {
     const today = "{architecture: backup-and-restore, nodes: 1, settings: logs-shipped-every-5-min}";
     const again = cachedPlan(`${LEDGER().trimEnd()}\n  today: ${today}\n`);
     expect(again.options[0]).toMatchObject({ is: ["cheapest", "leastChange", "today"], changes: [] });
   });
 
-  test("is not needed if the scenario's backups are already frequent enough", { tags: "deep" }, () => {
+  test("is not needed if the scenario's backups are already frequent enough", () => {
     const hourly = cachedPlan(LEDGER("backup: {every: 5min, takes: 1min}"));
     expect(settings(hourly)).toBeNull();
   });
 
-  test("is chosen if data loss is priced, even without an RPO", { tags: "deep" }, () => {
+  test("is chosen if data loss is priced, even without an RPO", () => {
     const priced = (perHour: string) =>
       cachedPlan(
         `needs: {dataLossCost: ${perHour}, objectives: {rto: 48h}, constraints: {architectures: [backup-and-restore], repairContracts: [four-hour]}}`,

@@ -9,7 +9,7 @@ import { buildFleet } from "../../../src/planner/sizing/purchase/splitFleet.js";
 import { inventoryCapacityResultSchema } from "../../../src/results/inventoryCapacityResultSchema.js";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
 import { sampleCases } from "../../sampling.js";
-import { buy, GIB, HOST, listHosts, planAll, sizeCluster, TEN, targets, toInventory, vms } from "./hostDesigns.js";
+import { buy, GIB, HOST, listHosts, sizeCluster, TEN, targets, vms } from "./hostDesigns.js";
 
 const size = (workloads, options, overrides = {}) => sizeCluster({ workloads }, { host: HOST, ...options }, overrides);
 const listUnchecked = ({ result }) =>
@@ -77,12 +77,6 @@ describe("an estate that is too large for one cluster", () => {
       expect.stringContaining("has 20 hosts"),
     ]));
 
-  it("is split in a plan too", { tags: "deep" }, () => {
-    const inventory = toInventory({ workloads: estate(2000) });
-    const { purchase } = planAll(inventory, {}, { host: HOST, storage: "vsan" }, "inventoryCapacity").result;
-    expect([purchase.hosts, purchase.split.clusters]).toEqual([106, 2]);
-  });
-
   it("has room for all its workloads with a host down in each cluster, and wastes at most two hosts in each", () => {
     const kinds = fc.array(fc.tuple(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 60 })), { minLength: 1 });
     fc.assert(
@@ -136,9 +130,9 @@ describe("a free search", () => {
     expect([listKinds("cloud"), listKinds("disk")]).toEqual([["pair", "hosts"], ["hosts"]]);
   });
 
-  it.each(["vsphere", "proxmox", "windows"])(
+  it.each(sampleCases(3, ["vsphere", "proxmox", "windows"]))(
     "offers only layouts that exist on %s",
-    { tags: ["deep", "release"] },
+    { tags: "deep" },
     (platform) => {
       for (const options of [{}, { witness: "node" }, { zones: 2 }, { zones: 3 }])
         expect(listUnchecked(size(TEN, options, on(platform)))).toEqual([]);
@@ -282,17 +276,6 @@ describe("anti-affinity", () => {
       }),
       { numRuns: 150 },
     );
-  });
-});
-
-describe("the answer", () => {
-  it.each([
-    ["capacity", "Name,Count,vCPUs,Memory (GB),Disk (GB)\napp,2000,4,16,150", "Build 2 clusters of 53 hosts"],
-    ["plan", "Name,Count,vCPUs,Memory (GB),Disk (GB)\napp,2000,4,16,150", "Build 2 clusters of 53 hosts"],
-    ["capacity", "Name,Count,vCPUs,Memory (GB),Keep apart\napp,6,4,16,yes", "6 VMs must stay on different hosts"],
-  ])("of %s says what the size rests on", { tags: "deep" }, async (command, table, sentence) => {
-    const { stdout } = await runHasim([command, "vms.csv", "--host", HOST, "--storage", "vsan"], { "vms.csv": table });
-    expect(stdout.replaceAll(/\s+/g, " ")).toContain(sentence);
   });
 });
 

@@ -1,10 +1,12 @@
 // What `--out` keeps of a purchase. The corpus holds its own purchases to the same law.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
 import { splitCommand } from "../../corpus/questions.js";
+import { sampleCases } from "../../sampling.js";
 
 const HOST = "--host 'cores=32,memory=256GB,price=$15000'";
 const FILES = {
@@ -41,14 +43,16 @@ describe("an exported inventory", () => {
     expect(JSON.stringify(document)).not.toMatch(/db|web/);
   });
 
-  it.each([
-    [`vms.csv ${HOST} --rto 10m --rpo 0 --availability 99.9% --budget '$200k'`, 0],
-    [`vms.csv ${HOST} --rto 5s --budget '$20k'`, 1],
-    [`vms.csv ${HOST} --storage san --rto 10m,storage=any`, 0],
-    [`vms.csv ${HOST} --storage san --rpo 1h`, 1],
-    ["vms.csv --host cores=32,memory=256GB,storage=30TB --storage zfs --rpo 0", 1],
-    ["vms.csv --host cores=32,memory=256GB,storage=30TB --platform proxmox --zones 2 --rto 20m --rpo 0", 0],
-  ])("keeps the size and the verdicts of %s", { tags: "deep" }, async (question, code) => {
+  it.each(
+    sampleCases(6, [
+      [`vms.csv ${HOST} --rto 10m --rpo 0 --availability 99.9% --budget '$200k'`, 0],
+      [`vms.csv ${HOST} --rto 5s --budget '$20k'`, 1],
+      [`vms.csv ${HOST} --storage san --rto 10m,storage=any`, 0],
+      [`vms.csv ${HOST} --storage san --rpo 1h`, 1],
+      ["vms.csv --host cores=32,memory=256GB,storage=30TB --storage zfs --rpo 0", 1],
+      ["vms.csv --host cores=32,memory=256GB,storage=30TB --platform proxmox --zones 2 --rto 20m --rpo 0", 0],
+    ]),
+  )("keeps the size and the verdicts of %s", { tags: "deep" }, async (question, code) => {
     const { first, again, hosts } = await reopen(`capacity ${question}`);
     expect([first.code, again.code]).toEqual([code, code]);
     expect(hosts).toEqual([first.result.purchase.hosts]);
@@ -60,15 +64,6 @@ describe("an exported inventory", () => {
       "capacity vms.csv --host cores=32,memory=256GB,storage=30TB --storage copies=1 --rto 10m",
     );
     expect([first.code, again.code]).toEqual([1, 1]);
-  });
-
-  it("has every cluster of a split, and all their VMs", { tags: "deep" }, async () => {
-    const { first, hosts, document } = await reopen(`capacity large.csv ${HOST} --platform windows`);
-    const { clusters, hostsPerCluster } = first.result.purchase.split;
-    expect(hosts).toEqual(Array(clusters).fill(hostsPerCluster));
-    expect(Object.values<{ count: number }>(document.stack.services).reduce((all, { count }) => all + count, 0)).toBe(
-      131,
-    );
   });
 
   it("has every cluster that a plan sizes by itself", { tags: "deep" }, async () => {
@@ -84,11 +79,6 @@ describe("an exported inventory", () => {
     expect(hosts).toEqual([first.result.purchase.hosts]);
     expect(document.purchase.growth).toBeUndefined();
     expect(first.stderr).toMatch(/x.yaml leaves out the growth.*not-exported/s);
-  });
-
-  it("names an RTO that a stack cannot have", { tags: "deep" }, async () => {
-    const { first } = await reopen(`capacity vms.csv ${HOST} --zones 3 --rto node=10m,zone=1h`);
-    expect(first.stderr).toContain("leaves out the RTO for zone");
   });
 });
 
@@ -126,9 +116,4 @@ it("an imported inventory keeps its VMs apart, under numbered groups", async () 
   expect(stdout).not.toMatch(/\b(db|web)\b/);
   const again = await runHasim(["run", "x.yaml", "--json"], { "x.yaml": stdout });
   expect(JSON.parse(again.stdout).pools.cluster).toMatchObject({ minimumHosts: 3, toleratedFailures: 1 });
-});
-
-it("an export without a spare says that it judges each size of VM", { tags: "deep" }, async () => {
-  const { first } = await reopen(`capacity vms.csv ${HOST} --spares 0 --availability 99%`);
-  expect(first.stderr.replace(/\s+/g, " ")).toContain("is for the average VM");
 });

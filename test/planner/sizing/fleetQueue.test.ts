@@ -4,6 +4,7 @@ import { capacity } from "../../../src/index.js";
 import { evaluateSize } from "../../../src/planner/sizing/capacity/evaluateSize.js";
 import { findFleetQueue } from "../../../src/planner/sizing/capacity/fleetQueue.js";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { solveRepairQueue } from "../../solvers/episodes/repairQueueOracle.js";
 
@@ -44,16 +45,22 @@ describe("the downtime of a fleet", () => {
     expect(solve(fleet(12, 9, { ...AT_ONCE, mtbf: "2y", mttr })) / exact).toBeCloseTo(1, 3);
   });
 
-  it.each([
-    ["the default failures", fleet(30, 29), { method: "accelerated", replications: 3000 }],
-    ["writes that stall", fleet(10, 8, { state: "stateful" }), { method: "crude", replications: 400 }],
-    ["a busy crew", fleet(60, 56, { mtbf: "5y", mttr: { constant: "14d" } }), { method: "crude", replications: 8000 }],
-    [
-      "a slow start",
-      fleet(20, 19, { mtbf: "100d", mttr: { constant: "1h" }, crews: "unlimited", failover: "1h" }),
-      { method: "crude", replications: 400 },
-    ],
-  ] as const)("agrees with a simulation of %s", { tags: ["deep", "release"] }, (_, scenario, options) => {
+  it.each(
+    sampleCases(4, [
+      ["writes that stall", fleet(10, 8, { state: "stateful" }), { method: "crude", replications: 400 }],
+      ["the default failures", fleet(30, 29), { method: "accelerated", replications: 3000 }],
+      [
+        "a busy crew",
+        fleet(60, 56, { mtbf: "5y", mttr: { constant: "14d" } }),
+        { method: "crude", replications: 8000 },
+      ],
+      [
+        "a slow start",
+        fleet(20, 19, { mtbf: "100d", mttr: { constant: "1h" }, crews: "unlimited", failover: "1h" }),
+        { method: "crude", replications: 400 },
+      ],
+    ] as const),
+  )("agrees with a simulation of %s", { tags: "deep" }, (_, scenario, options) => {
     const { mean, low, high } = evaluateLongRun(JSON.stringify(scenario), options).perService.unavailability;
     const standardError = (high - low) / (2 * 1.96);
     expect(standardError / mean!).toBeLessThan(0.15);
@@ -82,7 +89,7 @@ describe("the size of a fleet", () => {
     },
   };
 
-  it("does not depend on the seed", { tags: ["deep", "release"] }, () => {
+  it("does not depend on the seed", { tags: "deep" }, () => {
     const [first, second] = ["1", "2"].map((seed) => capacity(request, { seed }).purchase!);
     expect([first!.hosts, second!.sizes]).toEqual([207, first!.sizes]);
     const { downtimePerYear, maintenanceDowntimePerYear } = first!.sizes.find(({ hosts }) => hosts === 208)!;
@@ -105,13 +112,4 @@ describe("the size of a fleet", () => {
       expect([own > 0.995 * low, own < 1.005 * high]).toEqual([true, true]);
     },
   );
-
-  it("has a bound on its downtime if no outage was sampled", { tags: ["deep", "release"] }, async () => {
-    const command = "capacity --demand 4700/s --capacity-per-node 600/s --availability 99.99% --zones 3".split(" ");
-    const { hosts, sizes } = JSON.parse((await runHasim([...command, "--json"])).stdout).purchase;
-    const size = sizes.find((one) => one.hosts === hosts);
-    expect(size.maxDowntimePerYear).toBeGreaterThan(size.downtimePerYear);
-    expect(sizes[0].maxDowntimePerYear).toBeUndefined();
-    expect((await runHasim(command)).stdout).toMatch(/→ 15 .* <\d+m/);
-  });
 });

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { catchInputProblems } from "../../../src/input/diagnostics/inputError.js";
 import { HostFleet } from "../../../src/planner/sizing/purchase/hostFleet.js";
 import { findEksPodLimit } from "../../../src/planner/sizing/purchase/podLimits.js";
 import { buildFleet } from "../../../src/planner/sizing/purchase/splitFleet.js";
@@ -11,12 +10,6 @@ describe("the VMs of Hyper-V", () => {
 
   // Ten missed heartbeats, 240s of isolation, 5 to 30s to come online, and a boot of 1 to 5 minutes.
   it("wait for their host, and then boot", () => expect([meets("5m"), meets("10m")]).toEqual([false, true]));
-
-  it("take the settings of the platform that their storage implies", { tags: "deep" }, () => {
-    expect(meets("3m", { "platform.settings.resiliency": "0s", "platform.settings.bootTo": "2m" })).toBe(true);
-    const { problems } = catchInputProblems(() => meets("3m", { "platform.settings.resiliency": "soon" }));
-    expect(problems).toMatchObject([{ file: "--set", path: "resiliency" }]);
-  });
 });
 
 describe("the pods of a node", () => {

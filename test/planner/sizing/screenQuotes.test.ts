@@ -7,6 +7,7 @@ import { planInventory } from "../../../src/planner/sizing/purchase/planInventor
 import { screenQuotes } from "../../../src/planner/sizing/purchase/screenQuotes.js";
 import { runHasim } from "../../cli/runCli.js";
 import { explain, toCsv, toFile } from "../../importers/inventory/readerHelpers.js";
+import { sampleCases } from "../../sampling.js";
 
 /** Park and Miller's generator. It returns a function that picks one of its arguments. */
 function createPicker(seed: number) {
@@ -67,20 +68,26 @@ function generateQuestion(seed: number) {
 }
 
 describe("screening quotes", () => {
-  it.each(range(8))("chooses as sizing every quote does, in table %i", { tags: "deep" }, async (seed) => {
-    const { vms, quotes, options, overrides } = generateQuestion(seed);
-    const inventory = await parseCapacityFile(toFile(vms));
-    const terms = parsePurchaseOptions({ ...options, quotes: await parseQuotesFile(toFile(quotes)) });
-    const [all, screened] = [100, 0].map((maxUnscreened) => {
-      const plan = planInventory(inventory, { ...terms, maxUnscreened }, { catalog: loadPresetCatalog(), overrides });
-      const { purchase, budget, assessment } = plan.result;
-      const { quotes: _, designs, model, host, ...rest } = purchase;
-      // If nothing is bought, many quotes cost the same.
-      const isBought = purchase.orders.some(({ hosts }) => hosts > 0);
-      return isBought ? { ...rest, model, host, design: designs[0], budget, assessment } : { cost: purchase.totalCost };
-    });
-    expect(screened).toEqual(all);
-  });
+  it.each(sampleCases(8, range(8)))(
+    "chooses as sizing every quote does, in table %i",
+    { tags: "deep" },
+    async (seed) => {
+      const { vms, quotes, options, overrides } = generateQuestion(seed);
+      const inventory = await parseCapacityFile(toFile(vms));
+      const terms = parsePurchaseOptions({ ...options, quotes: await parseQuotesFile(toFile(quotes)) });
+      const [all, screened] = [100, 0].map((maxUnscreened) => {
+        const plan = planInventory(inventory, { ...terms, maxUnscreened }, { catalog: loadPresetCatalog(), overrides });
+        const { purchase, budget, assessment } = plan.result;
+        const { quotes: _, designs, model, host, ...rest } = purchase;
+        // If nothing is bought, many quotes cost the same.
+        const isBought = purchase.orders.some(({ hosts }) => hosts > 0);
+        return isBought
+          ? { ...rest, model, host, design: designs[0], budget, assessment }
+          : { cost: purchase.totalCost };
+      });
+      expect(screened).toEqual(all);
+    },
+  );
 
   const offer = (name: string, amount: number, more = {}) => ({
     name,

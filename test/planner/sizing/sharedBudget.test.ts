@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { minBy, sumBy } from "../../../src/kernel/collections.js";
 import { lazily } from "../../../src/kernel/memoize.js";
 import { planPoolCapacity } from "../../../src/planner/sizing/capacity/planPoolCapacity.js";
+import { sampleCases } from "../../sampling.js";
 import { shippedCatalog as catalog } from "../../scenario/fixtures.js";
 import { sizeLoad } from "../sizeLoad.js";
 import { GIB } from "./hostDesigns.js";
@@ -50,12 +51,14 @@ describe("a budget for three pools", () => {
 
   it("buys the best combination that it allows", () => expectBestOrder(11, false));
 
-  it.each([
-    [9, false],
-    [10, true],
-    [12, true],
-    [30, false],
-  ])("buys the best combination of at most %i hosts (yearly: %s)", { tags: "deep" }, expectBestOrder);
+  it.each(
+    sampleCases(4, [
+      [9, false],
+      [10, true],
+      [12, true],
+      [30, false],
+    ]),
+  )("buys the best combination of at most %i hosts (yearly: %s)", { tags: "deep" }, expectBestOrder);
 
   it("is missed by the smallest order with a spare in each pool, if even that is too expensive", {
     tags: "deep",

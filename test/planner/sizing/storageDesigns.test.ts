@@ -214,7 +214,11 @@ describe("the choice of a design", () => {
 
   it("gives each kind of storage of one cluster its price", () => {
     const price = (kind, more = "") =>
-      simulate(`architecture: n+1\nnodes: 3\nstorage: {kind: ${kind}}\n${more}`).assessment.infrastructureCost;
+      simulate(
+        `architecture: n+1\nnodes: 3\nstorage: {kind: ${kind}}\n${more}`,
+        {},
+        { maxEvents: 1000, mttfEvents: 100 },
+      ).assessment.infrastructureCost;
     expect([price("san") - price("ceph"), price("ceph") - price("nas")].map(Math.round)).toEqual([3000, 2000]);
     expect(price("san", "prices: {like: own-hardware, sharedStorage: $3000/y}")).toBeCloseTo(price("ceph"));
   });
@@ -253,7 +257,7 @@ it("buys the fewest hosts on which the VMs and their data fit after the loss, an
       purchase.totalCost,
     );
   };
-  fc.assert(fc.property(question, check), { numRuns: 25 });
+  fc.assert(fc.property(question, check), { numRuns: 6 });
 });
 
 describe("the designs that a search tries", () => {

@@ -15,7 +15,7 @@ const stackPlans = readdirSync(folder).filter((name) =>
 );
 
 describe("a shipped plan for a stack is as expected, and a simulation of its scenario confirms the downtime", () => {
-  it.each(sampleCases(6, stackPlans))("%s", (name) => {
+  it.each(sampleCases(20, stackPlans))("%s", (name) => {
     const parsed = parseScenario(readText(name), name, shippedCatalog);
     const plan = planStack(readText(name));
     const checks = "scenario" in parsed ? checkExpectedMetricValues(parsed.scenario.expect, plan, null) : [];

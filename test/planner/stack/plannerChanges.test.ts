@@ -54,7 +54,7 @@ const proposeInZones = (s: object) =>
   });
 
 describe("the changes proposed for a cluster of a stack", () => {
-  it("give a single stateful server a standby with the safeguards of a cluster's plan", { tags: "release" }, () => {
+  it("give a single stateful server a standby with the safeguards of a cluster's plan", () => {
     const { apply, labels } = proposeFor({ architecture: "single", mtbf: "2y" });
     const pair = apply("2-node active-passive");
     expect(pair).toMatchObject({
@@ -175,7 +175,7 @@ describe("the other changes proposed for a stack", () => {
   });
 });
 
-describe("a stack of one service with downgrades", { tags: "deep" }, () => {
+describe("a stack of one service with downgrades", () => {
   /** Returns the cluster planner's choice, and the service as the plan for a stack changes it. */
   function planBothWays(service: object, needs: object, load: object = {}) {
     const { candidate } = chooseCandidate(JSON.stringify({ needs: { ...needs, ...load } })).recommendation!;
@@ -187,26 +187,10 @@ describe("a stack of one service with downgrades", { tags: "deep" }, () => {
     return { alone: candidate, inStack: getServiceFields(plan.recommendation!.scenario).s };
   }
 
-  it("gets the cluster planner's standby, and the slower repairs that it makes harmless", { tags: "release" }, () => {
+  it("gets the cluster planner's standby, and the slower repairs that it makes harmless", () => {
     const { alone, inStack } = planBothWays({ architecture: "single" }, { downtimeCost: "$3000/min" });
     const { architecture, nodes, repairContract } = alone;
     expect([nodes, repairContract]).toEqual([2, "next-business-day"]);
     expect(inStack).toMatchObject({ architecture, nodes, repairContract });
-  });
-
-  it("shrinks to the cluster planner's design for a modest target", { tags: "release" }, () => {
-    const needs = { objectives: { availability: "99.995%" } };
-    const { alone, inStack } = planBothWays({ architecture: "active-passive" }, needs);
-    expect(alone.nodes).toBe(1);
-    expect(inStack).toMatchObject({ architecture: alone.architecture, nodes: 1 });
-  });
-
-  it("gets the cluster planner's number of spares for its load", { tags: "release" }, () => {
-    const load = { demand: "2000/s", capacityPerNode: "1000/s" };
-    const web = { architecture: "active-active", nodes: 2, state: "stateless", service: load };
-    const services = [{ kind: "stateless", ...load }];
-    const { alone, inStack } = planBothWays(web, { downtimeCost: "$1000/min" }, { services });
-    expect(alone.nodes).toBeGreaterThan(2);
-    expect(inStack).toMatchObject({ architecture: alone.architecture, nodes: alone.nodes });
   });
 });

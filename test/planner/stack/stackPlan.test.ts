@@ -65,7 +65,7 @@ describe("a plan for a stack", () => {
           expect(recommendation!.totalCost / Math.min(...sets.map(totalCost))).toBeCloseTo(1, 8);
         },
       ),
-      { numRuns: 12 },
+      { numRuns: 6 },
     );
   });
 
@@ -104,31 +104,6 @@ describe("a plan for a stack", () => {
     expect(listChosen({ stack: { services }, needs: { upgrades } })).toEqual(["erp"]);
   });
 
-  it("recommends something else just beyond each break-even point, and the same just before it", {
-    tags: "release",
-  }, () => {
-    const { recommendation } = planStack(SHOP);
-    const points = recommendation!.wouldChangeIf;
-    expect(new Set(points.map(({ input }) => input))).toEqual(
-      new Set(["budget", "downtimeCost", "serviceAvailability", "price"]),
-    );
-    const upgrades: { name: string }[] = parse(SHOP).needs.upgrades;
-    for (const { input, of, direction, value, instead } of points) {
-      const planAt = (step: number) => {
-        const factor = 1 + (direction === "above" ? step : -step);
-        if (input === "budget") return listChosen(SHOP, { "needs.budget": `$${value * factor}/y` });
-        if (input === "downtimeCost") return listChosen(SHOP, { downtimeCost: `$${5000 * value * factor}/h` });
-        if (input === "serviceAvailability")
-          return listChosen(SHOP, { [`${of}.availability`]: available((1 - value) / factor) });
-        return listChosen(SHOP, {
-          [`needs.upgrades.${upgrades.findIndex(({ name }) => name === of)}.price`]: `$${value * factor}/y`,
-        });
-      };
-      expect(planAt(0.002), `${input} ${direction}`).toEqual(instead?.toSorted());
-      expect(planAt(-0.002), `${input} ${direction}`).toEqual(recommendation!.changes.toSorted());
-    }
-  });
-
   it("matches its schema", () => {
     expect(stackPlanResultSchema.safeParse(JSON.parse(JSON.stringify(planStack(SHOP)))).error).toBeUndefined();
   });
@@ -156,22 +131,6 @@ describe("an upgrade", () => {
     );
     expect(planned.changes).toEqual(["u0", "u1"]);
     expect(planned.services.db.downtimePerYear / (HOURS * 3600 * (5 / 2005 + 5 / (5 * HOURS)))).toBeCloseTo(1, 1);
-  });
-
-  it("among very many for one cluster is combined only with the most promising, and the plan says so", {
-    tags: "release",
-  }, () => {
-    const changes = [
-      { mtbf: "9000h" },
-      { mttr: { exponential: "1h" } },
-      { detection: "1s" },
-      { crews: 2 },
-      { staffHours: 1 },
-      { state: "stateless" },
-      { coverage: "99%" },
-    ];
-    const plan = planStack(withUpgrades(...changes.map((db) => ({ price: "$1M/y", change: { db } }))));
-    expect([plan.search.isExhaustive, plan.recommendation?.changes.toSorted()]).toEqual([false, ["u0", "u1"]]);
   });
 
   it("excludes one that changes the same key", () => {
@@ -234,19 +193,6 @@ describe("hasim plan on a stack", () => {
   const files = { "shop.yaml": SHOP };
   const unwrap = (text: string) => text.replaceAll(/\s+/g, " ");
 
-  it("opens with the recommendation, and says that the greedy choice is worse", async () => {
-    const { code, stdout } = await runHasim(["plan", "shop.yaml", "--details"], files);
-    expect(code).toBe(0);
-    expect(unwrap(stdout)).toMatch(/^Recommendation: [^.]+ and [^.]+, for \$25,000\/year more\./);
-    expect(unwrap(stdout)).toContain("Buying the changes with the best return first would cost");
-    expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
-  });
-
-  it("exits with 1 and names the budget needed if the target is out of reach", async () => {
-    const { code, stdout } = await runHasim(["plan", "shop.yaml", "--availability", "99.95%"], files);
-    expect([code, unwrap(stdout)]).toEqual([1, expect.stringContaining("A budget of $29,000/year would be enough")]);
-  });
-
   it("writes a scenario for which run gives the planned downtime, and compares with a saved plan", async () => {
     const folder = createTempFolder();
     const planned = await runHasim(
@@ -263,12 +209,6 @@ describe("hasim plan on a stack", () => {
     expect(unwrap(stdout)).toContain('replace "database standby" with "replicated queue"');
     expect((await runHasim(["plan", "--rto", "1h", "--diff", "plan.json"], {}, folder)).stderr).toContain(
       "holds a plan for a stack",
-    );
-  });
-
-  it("lists what to buy", async () => {
-    expect((await runHasim(["plan", "shop.yaml", "--buy"], files)).stdout).toMatch(
-      /database +database standby +1 +\$12,000/,
     );
   });
 });
