@@ -18,7 +18,7 @@ const REPEAT = "as above";
 
 export function formatStore(store: Store): string {
   const last = new Map<string, string>();
-  const formatKind = ([kind, values]): string => {
+  const formatKind = ([kind, values]: [string, Figures[string]]): string => {
     const text = Object.entries(values)
       .map(([name, value]) => `${name}=${value}`)
       .join("; ");
@@ -37,12 +37,12 @@ const splitAt = (text: string, separator: string): [string, string] => {
 export function parseStore(text: string): Store {
   const store = new Map<string, Figures>();
   const last = new Map<string, Figures[string]>();
-  let figures = {};
+  let figures: Record<string, Figures[string]> = {};
   for (const line of text.split(/\r?\n/).filter(Boolean)) {
     if (line.startsWith(INDENT)) {
       const [kind, values] = splitAt(line.slice(INDENT.length), ": ");
       if (values !== REPEAT) last.set(kind, Object.fromEntries(values.split("; ").map((one) => splitAt(one, "="))));
-      figures[kind] = last.get(kind);
+      figures[kind] = last.get(kind)!;
     } else {
       figures = {};
       store.set(line, figures);

@@ -44,23 +44,19 @@ it.each(questionLinks)("the question in $name gets an answer", async ({ link }) 
   expect((await answerWork({ question: question.text, files: [] }, view)).conclusion).not.toEqual([]);
 });
 
-it.each(formLinks)(
-  "$name gets an answer that uses every field",
-  async ({ link, sent }) => {
-    const work = convertOlderLink(await open(link));
-    const { form, scenarios, tiers, ...halves } = sent[sent.tab];
-    const view = form ? (scenarios ? "designs" : "architectures") : Object.keys(halves)[0];
-    const { shown, read } = await showWork(work, view);
-    expect((await answerWork(work, view)).conclusion).not.toEqual([]);
-    if (scenarios)
-      return expect(shown.designs.map((text) => parse(text))).toEqual(scenarios.map((text) => parse(text)));
-    if (tiers) expect(read.tables.tiers.tiers.map(({ name }) => name)).toEqual(tiers.map(({ tier }) => tier));
-    // A value may now be shown in another field: that of its flag, or those for the parts of a host.
-    const values = Object.values(shown.form);
-    for (const [name, value] of Object.entries<string>(form ?? halves[view]))
-      if (name === "models")
-        expect(["cores", "memory", "price"].map((part) => `${part}=${shown.form[part]}`).join()).toBe(value);
-      else if (name.startsWith("set:")) expect(values).toContain(value);
-      else expect(shown.form[name], name).toBe(value);
-  },
-);
+it.each(formLinks)("$name gets an answer that uses every field", async ({ link, sent }) => {
+  const work = convertOlderLink(await open(link));
+  const { form, scenarios, tiers, ...halves } = sent[sent.tab];
+  const view = form ? (scenarios ? "designs" : "architectures") : Object.keys(halves)[0];
+  const { shown, read } = await showWork(work, view);
+  expect((await answerWork(work, view)).conclusion).not.toEqual([]);
+  if (scenarios) return expect(shown.designs.map((text) => parse(text))).toEqual(scenarios.map((text) => parse(text)));
+  if (tiers) expect(read.tables.tiers.tiers.map(({ name }) => name)).toEqual(tiers.map(({ tier }) => tier));
+  // A value may now be shown in another field: that of its flag, or those for the parts of a host.
+  const values = Object.values(shown.form);
+  for (const [name, value] of Object.entries<string>(form ?? halves[view]))
+    if (name === "models")
+      expect(["cores", "memory", "price"].map((part) => `${part}=${shown.form[part]}`).join()).toBe(value);
+    else if (name.startsWith("set:")) expect(values).toContain(value);
+    else expect(shown.form[name], name).toBe(value);
+});

@@ -56,7 +56,7 @@ const omitTerminalWords = (squeezed: string) =>
 const COMMANDS = { Simulate: "run", Compare: "compare", Decide: "plan", Buy: "capacity" };
 
 /** Waits for the answer of the tab. Returns its sentences and the figures of its tables, or nothing if it refuses its input. */
-export async function readAnswer(page: Page): Promise<string[]> {
+async function readAnswer(page: Page): Promise<string[]> {
   await page.locator("main[aria-busy=false]:not(:has(:is(.lead, .figures)[aria-busy=true]))").waitFor();
   if ((await page.locator(".lead .problems, .lead h1.muted, #refused-title").count()) > 0) return [];
   const sentences =

@@ -63,7 +63,7 @@ objectives: {availability: 99%, hours: 08:00-16:00, days: 5}`);
     expect(downtimePerYear.mean! / outagesPerYear.mean! / HOUR).toBeGreaterThan(20);
   });
 
-  it("is unknown without a simulation if crews have working hours", { tags: "deep" }, { tags: "deep" }, () => {
+  it("is unknown without a simulation if crews have working hours", { tags: "deep" }, () => {
     const { figures, objectives } = evaluate(
       "workingHours: {}\nmttr: 6h\nobjectives: {availability: 99%, hours: 22:00-06:00}",
       { method: "exact" },
