@@ -10,7 +10,7 @@ const toJson = (plan: object) => toPublicJson("candidates" in plan ? planResultS
 const NAMES = Object.keys(PLAN_SOURCES) as StoredPlanName[];
 
 /** A plan takes seconds, so CI computes one and the soak the others. The flag `--update` rewrites them all. */
-const SAMPLED = sampleCases(NAMES.length, NAMES, NAMES.indexOf("lost-site"));
+const SAMPLED = sampleCases(NAMES.length, NAMES);
 
 it("a stored plan is what the planner computes", { tags: "deep", timeout: 900_000 }, async () => {
   const isUpdating = expect.getState().snapshotState.snapshotUpdateState === "all";

@@ -276,7 +276,7 @@ it("in Chromium, a control of each kind survives a reload, and saving and openin
   const page = await openPage(chromium);
   await page.addInitScript(skipJobs);
   await page.evaluate(skipJobs);
-  await openFiles(page, addTables({ "question.yaml": chooseView(QUESTION, "site") }));
+  await openFiles(page, addTables({ "question.yaml": chooseView(chooseView(QUESTION, "site"), "inventory") }));
 
   async function visitControls(visit: (locator, control: (typeof ONE_OF_EACH_KIND)[number]) => Promise<void>) {
     for (const [i, control] of ONE_OF_EACH_KIND.entries()) {

@@ -1,4 +1,5 @@
 // Runs the built page without a browser: its view on happy-dom, and its engine in one thread.
+import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
@@ -64,13 +65,25 @@ function createClock() {
   };
 }
 
+/**
+ * Every page numbers its files from 1, and the engine remembers a file by its id. This makes the ids in the arguments of a
+ * call unique, and the page takes them over from the reply.
+ */
+function renameFiles(value, depth = 3): void {
+  if (typeof value !== "object" || value === null) return;
+  if (value.bytes || value.cells) value.id &&= value.id.replace(/^\d+$/, () => randomUUID());
+  else if (depth > 0) for (const inner of Object.values(value)) renameFiles(inner, depth - 1);
+}
+
 /** Creates a class of web workers that pass their calls to `respond`, and keep the open ones in `calls`. */
 const defineWorker = (respond: Respond, calls: Set<Promise<void>>) =>
   class {
     declare onmessage: (event: { data: Reply }) => void;
     private queue = Promise.resolve();
 
-    postMessage(call: Call): void {
+    postMessage(sent: Call): void {
+      const call = structuredClone(sent);
+      renameFiles(call[1]);
       const answered = this.queue.then(async () => {
         const data = structuredClone(await respond(call));
         calls.delete(answered);
