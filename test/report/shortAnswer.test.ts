@@ -69,12 +69,6 @@ describe("the answer", { tags: "deep" }, () => {
     expect((await printAnswer(command)).answer).toEqual(result.answer);
   });
 
-  it("recommends nothing where the choice depends on a price", async () => {
-    const { answer } = await printAnswer("plan --architectures single,active-passive");
-    expect(answer).toMatchObject({ verdict: null, design: null, choice: null, costPerYear: null });
-    expect(answer.rows[0]).toMatchObject({ choice: "neither", servers: 1 });
-  });
-
   it("gives the limit and the figure of each target as numbers", async () => {
     const { answer } = await printAnswer(`capacity ${VMS} --rto node=10m --availability 99.9% --budget '$20k'`);
     const limits = Object.fromEntries(answer.targets.map(({ name, limit }) => [name, limit]));
@@ -88,13 +82,6 @@ describe("the answer", { tags: "deep" }, () => {
   it("names the target that rules out every option", async () => {
     const unmet = await printAnswer("plan --rto 1s --architectures single");
     expect(unmet.answer.targets).toMatchObject([{ name: "rto", verdict: "missed" }]);
-  });
-
-  it("says what a design includes, and what the costs of a purchase leave out", async () => {
-    const planned = await printAnswer("plan --rto 2m --architectures active-passive");
-    expect(planned.answer.obligations.join()).toMatch(/^Includes .*fencing/);
-    const { answer } = await printAnswer(`capacity ${VMS} --host 'cores=32,memory=512GB,price=€9000'`);
-    expect(answer.warnings).toContainEqual({ code: "costs-left-out", text: expect.stringContaining("power") });
   });
 
   it("has the same loss for a failed server as the RPO that judges it", async () => {

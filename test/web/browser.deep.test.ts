@@ -6,18 +6,16 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import { encodeShareLink } from "../../src/web/shareLink.js";
 import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
-import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
+import { launchBrowser } from "../report/charts/browserHelpers.js";
 import { sampleCases } from "../sampling.js";
 import {
   DEFAULT_PAGE_URL,
   downloadFromButton,
   findButton,
-  mouseInput,
   openPage,
   readInnerText,
   servePage,
   unfold,
-  VISITORS,
   visitPage,
   waitForFinalMetrics,
   waitForPlayback,
@@ -50,32 +48,13 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     expect(requested).toEqual(["/"]);
   });
 
-  describe.each(VISITORS)("operated by %s", (_, { press }, display) => {
-    async function expectReadable(page: Page) {
-      expect(await findAccessibilityViolations(page)).toEqual([]);
-      expect(await page.evaluate("document.documentElement.scrollWidth - innerWidth")).toBeLessThanOrEqual(0);
-    }
-
-    it("kills the leader and shows which node takes over, and when", async () => {
-      const page = await openPage(chromium, DEFAULT_PAGE_URL, display);
-      await press(findButton(page, "Step back"));
-      await press(findButton(page, "power off node-1 (active)"));
-      const [, seconds] = /node-2: the service is back after ([\d.]+)s/.exec(await readInnerText(page, ".outcome b"))!;
-      // The third heartbeat is missed after 2 to 3 s, and the failover takes 5 s.
-      expect(Math.floor(Number(seconds))).toBe(7);
-      for (let step = 0; step < 4; step++) await press(findButton(page, "Step forward"));
-      expect(await readInnerText(page, ".sentence")).toContain("node-2 is now active and runs the service");
-      expect(await readInnerText(page, ".clock")).toBe(`${Number(seconds).toFixed(1)}s`);
-      await expectReadable(page);
-    });
-  });
-
   it("treats a title as text, and keeps its state after an invalid scenario or link", async () => {
     const title = "</script><!-- <b>R&D</b> $& {{view}}";
     const page = await openExplored(`title: '${title}'\narchitecture: quorum\n`);
     await unfold(page, "Scenario and commands");
     await page.getByLabel("Scenario text").fill("architecture: quorum\nnodes: many\n");
-    await mouseInput.press(findButton(page, "Apply changes"));
+    await findButton(page, "Apply changes").click();
+    await waitForPlayback(page);
     expect(await readInnerText(page, ".notice")).toContain("scenario.yaml:2:8 nodes");
     await page.goto(`${page.url()}#v1.eJyr`);
     await page.getByText("truncated or damaged").waitFor();

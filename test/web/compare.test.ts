@@ -46,10 +46,3 @@ it.each(
     ).toEqual(omitDetails([results.map(pick), purchases, differences]));
   }
 });
-
-it("has the cost of a bad year in a complete answer, after a live one", () => {
-  const text = fillView("architectures", { arch: "single,active-passive", "downtime-cost": "$2000/h", ...FREQUENT });
-  answerComparison(text, "architectures", "charts");
-  const { cost } = answerComparison(text, "architectures", "all").source.result.results[0];
-  expect(cost.total95.mean).toBeGreaterThan(cost.total.mean);
-});

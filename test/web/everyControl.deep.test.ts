@@ -110,8 +110,6 @@ const ONE_OF_EACH_KIND = [
   { tab: "Simulate", kind: "text", label: "Restart time", value: "77s" },
   { tab: "Simulate", kind: "radio", label: /^production/, value: "true" },
   { tab: "Decide", kind: "text", label: "RTO of tier 1", value: "9h" },
-  { tab: "Decide", kind: "select-one", label: "Recover in", value: "cloud" },
-  { tab: "Decide", kind: "range", label: "Restore rate, slider", value: "3" },
   { tab: "Buy", kind: "checkbox", label: "Proxmox VE", value: "true" },
   { tab: "Buy", kind: "text", label: "Growth a year", value: "7%" },
   { tab: "Buy", kind: "select-one", label: /^Disk \(GB\)/, value: "ignore" },

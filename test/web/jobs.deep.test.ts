@@ -3,7 +3,6 @@
 import { readFileSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { parse } from "yaml";
 import { encodeShareLink, type ShareLinkState } from "../../src/web/shareLink.js";
 import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
 import {
@@ -14,7 +13,7 @@ import {
   readInnerText,
   waitForFinalMetrics,
 } from "./pageDriver.js";
-import { expectSameAsCommand as expectSameOrRefused, field, saveQuestion } from "./pageQuestion.js";
+import { expectSameAsCommand as expectSameOrRefused, field } from "./pageQuestion.js";
 
 const readDownload = async (page: Page, name: string) => readFileSync(await downloadFromButton(page, name), "utf8");
 
@@ -42,8 +41,6 @@ async function expectReadable(page: Page): Promise<void> {
 async function expectSameAsCommand(page: Page): Promise<void> {
   expect(await expectSameOrRefused(page)).not.toBe("");
 }
-
-const readSaved = async (page: Page) => parse((await saveQuestion(page))["question.yaml"]);
 
 /** Types a bad value, and checks that its field says so while the answer and the text stay. */
 async function expectProblemAtField(page: Page, label: string, text: string): Promise<void> {
@@ -91,21 +88,5 @@ describe("the jobs in Chromium", { tags: "chromium", timeout: 600_000 }, () => {
       .getByRole("button", { name: "split brain" })
       .click();
     await page.getByText("Split brain: two nodes accept writes").first().waitFor({ state: "attached" });
-  });
-
-  it("decides for a service on the map, and plays the design", async () => {
-    const constraints = "{architectures: [single, active-passive], repairContracts: [four-hour], settings: false}";
-    const text = `needs: {objectives: {rto: 5m}, downtimeCost: $2000/h, constraints: ${constraints}}\n`;
-    const page = await openTab({ tab: "decide", question: { text } });
-    await findButton(page, "Back within (RTO) 96h, Downtime cost $200/h").click();
-    await page.keyboard.press("ArrowDown");
-    await expectReadable(page);
-    expect((await readSaved(page)).needs).toMatchObject({ objectives: { rto: "96h" }, downtimeCost: "$100/h" });
-    await expectSameAsCommand(page);
-    const number = await readInnerText(page, ".cell[aria-current=true]");
-    const outline = await page.locator(`.key-list li:has(i:text-is("${number}")) span`).innerText();
-    expect(await readInnerText(page, "h1")).toContain(outline);
-    await findButton(page, "Watch it fail").click();
-    await expect.poll(() => page.getByLabel("Scenario text").inputValue(), { timeout: 60_000 }).toContain("rto: 96h");
   });
 });

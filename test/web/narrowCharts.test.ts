@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { estimateTextWidth } from "../../src/report/charts/style/textWidth.js";
 import { drawChart } from "../../src/web/engine/charts/drawResult.js";

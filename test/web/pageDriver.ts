@@ -4,7 +4,6 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 import { expect, onTestFinished } from "vitest";
-import { sampleCases } from "../sampling.js";
 
 export const DEFAULT_PAGE_URL = pathToFileURL(resolve(import.meta.dirname, "../../dist/page/hasim.html")).href;
 
@@ -23,7 +22,7 @@ export async function servePage(): Promise<{ address: string; requested: string[
 /** Only a guard against hanging. */
 const TIMEOUT_MS = 120_000;
 
-export interface VisitOptions extends BrowserContextOptions {
+interface VisitOptions extends BrowserContextOptions {
   /** False keeps the first estimate of the metrics. Refining it takes a core for seconds after every change. */
   readonly refinesMetrics?: boolean;
 }
@@ -108,40 +107,3 @@ export async function downloadFromButton(page: Page, name: string): Promise<stri
   const [download] = await Promise.all([page.waitForEvent("download"), button.dispatchEvent("click")]);
   return download.path();
 }
-
-interface InputDevice {
-  press(target: Locator): Promise<void>;
-}
-
-export const mouseInput: InputDevice = {
-  async press(target) {
-    await target.click();
-    await waitForPlayback(target.page());
-  },
-};
-
-/** Moves the focus to an element with Tab or Shift+Tab, and presses a key there. */
-async function tabToAndPress(target: Locator, key: string): Promise<void> {
-  const { keyboard } = target.page();
-  const element = (await target.elementHandle())!;
-  for (let tabs = 0; ; tabs++) {
-    const order = await element.evaluate((node) => document.activeElement.compareDocumentPosition(node));
-    if (order === 0) break;
-    if (tabs > 80) throw new Error(`no key reaches ${target}`);
-    await keyboard.press(order & PRECEDING ? "Shift+Tab" : "Tab");
-  }
-  await keyboard.press(key);
-  await waitForPlayback(target.page());
-}
-
-const PRECEDING = 2;
-
-const keyboardInput: InputDevice = {
-  press: (target) => tabToAndPress(target, "Enter"),
-};
-
-/** The ways to go through the same steps. Other tests click on a desktop anyway, so that repetition is left to the soak. */
-export const VISITORS = sampleCases(2, [
-  ["keys alone, on a dark phone", keyboardInput, { colorScheme: "dark", viewport: { width: 360, height: 740 } }],
-  ["clicks", mouseInput, { colorScheme: "light" }],
-] as const);

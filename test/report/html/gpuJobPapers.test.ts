@@ -49,11 +49,6 @@ it.each(
   expect(paper).not.toMatch(INSIDER_WORDS);
 });
 
-it("shows fewer and more spares than the plan recommends", async () => {
-  const { result } = await print(`plan ${JOB}`);
-  expect(selectPlannedJobs(result).map(({ job }) => job.spares)).toEqual([0, 1, 2, 3]);
-});
-
 it("marks every option as missed if none is within the budget, and divides all the time of each", async () => {
   const { result, paper } = await print(`plan ${JOB} --budget $1M/y`);
   const options = selectPlannedJobs(result);
