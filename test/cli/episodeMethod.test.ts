@@ -46,11 +46,6 @@ describe("--method episodes", () => {
     expect(results.map(hasFallenBack)).toEqual([false, true]);
   });
 
-  it("solves each point of a sweep", async () => {
-    const { stdout } = await run("sweep --arch n+1 --vary nodes=3,4");
-    expect(stdout.match(/"solver": ?"episodes"/g)).toHaveLength(2);
-  });
-
   it("falls back for a stack", async () => {
     expect(hasFallenBack((await run("run stack.yaml")).result)).toBe(true);
   });

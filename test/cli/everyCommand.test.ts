@@ -140,7 +140,7 @@ const QUICK_COMMANDS = ["run", "compare", "plan", "capacity", "drill"];
 /** Other files test these commands without a process of their own. */
 const OTHER_COMMANDS = Object.keys(USES).filter((name) => !QUICK_COMMANDS.includes(name));
 
-for (const name of [...QUICK_COMMANDS, ...sampleCases(4, OTHER_COMMANDS)]) {
+for (const name of [...QUICK_COMMANDS, ...sampleCases(8, OTHER_COMMANDS)]) {
   const tags = QUICK_COMMANDS.includes(name) ? [] : ["deep", ...(name === "work" ? ["redis"] : [])];
   it(`hasim ${name} works end to end`, { tags }, USES[name]);
 }

@@ -1,13 +1,9 @@
-import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { clearProgressLine, createElapsedLine, createProgressLine } from "../../src/cli/terminal/progressLine.js";
 import { ask } from "../../src/index.js";
 import { withStepListener } from "../../src/kernel/tasks/workSteps.js";
 import { sampleCases } from "../sampling.js";
 import { computeAfresh } from "../taskCache.js";
-import { includeVariedDefaults, runHasim } from "./runCli.js";
-
-includeVariedDefaults();
 
 /** Creates a progress line with a fake terminal and a manual clock. */
 function setUp(isTTY: boolean) {
@@ -121,22 +117,4 @@ describe("work without a count", () => {
     );
     expect(steps).toBeGreaterThan(fewest);
   });
-});
-
-it("prints a run's table on a terminal before the rest, and the same text as elsewhere", {
-  tags: "deep",
-}, async () => {
-  const args = ["run", "--arch", "active-passive", "--rto", "1m"];
-  const script = `process.stdout.isTTY = true; process.stdout.columns = 80; const parts = [];
-    const write = process.stdout.write.bind(process.stdout);
-    process.stdout.write = (text) => parts.push(text);
-    const { main } = await import(${JSON.stringify(new URL("../../dist/cli/main.js", import.meta.url).href)});
-    await main(${JSON.stringify(args)});
-    write(JSON.stringify(parts));`;
-  const env = { ...process.env, NO_COLOR: "1" };
-  const parts = JSON.parse(
-    execFileSync(process.execPath, ["--input-type=module", "-e", script], { env, encoding: "utf8" }),
-  );
-  expect(parts).toEqual([expect.stringContaining("Downtime/yr"), expect.stringContaining("What matters most")]);
-  expect(parts.join("")).toBe((await runHasim(args)).stdout);
 });

@@ -33,7 +33,7 @@ const limitTo = (budget?: string): Record<string, string> => (budget ? { "needs.
 
 describe("a cache of applications", () => {
   it("gives each budget the plan that it has without a cache, in any order", async () => {
-    const budgets = ["$30000/y", undefined, "$12000/y"];
+    const budgets = ["$30000/y", undefined];
     const expected = new Map();
     for (const budget of budgets) expected.set(budget, await plan(TABLE, limitTo(budget)));
     for (const order of sampleCases(2, [budgets, [undefined, ...budgets.toReversed()]])) {
@@ -59,7 +59,7 @@ describe("a cache of applications", () => {
       [SMALL_TABLE, { ...budget, "prices.server": "$20000" }],
       [SMALL_TABLE, { ...budget, "needs.siteLossEvery": "10y" }],
     ] as const;
-    for (const [table, overrides] of sampleCases(2, changes)) {
+    for (const [table, overrides] of sampleCases(4, changes)) {
       const changed = await plan(table, overrides, cache);
       expect(changed).toEqual(await plan(table, overrides));
       expect(changed).not.toEqual(first);

@@ -74,7 +74,7 @@ describe("a doubt that changes the answer", () => {
     },
   );
 
-  it.each(sampleCases(7, DOUBTS))(
+  it.each(sampleCases(DOUBTS.length, DOUBTS))(
     "about %s is settled by either of its flags",
     { tags: "deep" },
     async (_, args, vms, tiers?) => {

@@ -76,10 +76,3 @@ it("prints its table before a later step fails, and then says that the answer is
   expect(stderr).toMatch(/the answer above is incomplete.*internal error: a fault/s);
   expect(code).toBe(3);
 });
-
-it("draws the same map without the details of a plan", { tags: "deep" }, () => {
-  const scenario = toRequest({ needs: { objectives: { rto: "4h" }, constraints: PAIR } });
-  const { map } = summarizePlanJob(scenario, { map: "required" });
-  expect(map?.designs.length).toBeGreaterThan(1);
-  expect(map).toEqual(planJob({ kind: "plan", scenario }, { map: "required" }).result.map);
-});

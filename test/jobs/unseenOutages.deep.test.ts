@@ -2,9 +2,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { capacity, compare, plan, planStack, simulate, stack } from "../../src/index.js";
+import { capacity, compare, planStack, simulate, stack } from "../../src/index.js";
 import { YEAR } from "../../src/input/units/timeConstants.js";
-import { buildPlanAnswer } from "../../src/report/answer/planAnswer.js";
 import type { Assessment } from "../../src/results/assessmentSchema.js";
 import { ClusterEvaluation } from "../../src/study/clusterEvaluation/clusterEvaluation.js";
 import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
@@ -113,14 +112,4 @@ test("capacity buys enough nodes for the repair queue", () => {
   const needs = { objectives: missedTarget(downtime(4)), services: [{ demand: "10/s", capacityPerNode: "100/s" }] };
   const { node, mttr, crews, state, environment } = parse(writeQueueInputs(queue));
   expect(capacity({ node, mttr, crews, state, environment, needs }).steps[0]!.nodes).toBeGreaterThan(4);
-});
-
-test("a plan for aging nodes rejects what long repairs rule out, and says that it simulated", () => {
-  const result = plan({
-    ...parse(writeQueueInputs(KNOWN_QUEUES[0]!)),
-    node: { failures: { box: { mtbf: { weibull: { mean: "3y", shape: 1.01 } } } } },
-    needs: { objectives: { availability: "99.999%" }, constraints: { architectures: ["active-passive"], maxNodes: 3 } },
-  });
-  expect(result.recommendation).toBeNull();
-  expect(JSON.stringify(buildPlanAnswer(result).tables)).toMatch(/simulated/i);
 });

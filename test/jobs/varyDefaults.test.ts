@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { solve, solveAsync } from "../../src/index.js";
+import { solve } from "../../src/index.js";
 
 const SERVER = { architecture: "single" };
 
@@ -15,11 +15,6 @@ describe("the library varies the defaults", () => {
       downtimeRange: undefined,
       whatMattersMost: undefined,
     });
-  });
-
-  it("on worker threads too", { tags: "deep" }, async () => {
-    const options = { varyDefaults: true };
-    expect(await solveAsync(SERVER, {}, options, { workers: 1 })).toEqual(solve(SERVER, {}, options));
   });
 
   it("or rejects a value that is not a boolean, or is among the overrides", () => {

@@ -12,7 +12,7 @@ const SHORT = { maxEvents: 50_000, mttfEvents: 1_000 };
 const ENDLESS = { method: "crude", precision: 1e-6, maxEvents: 1e8 } as const;
 
 it.each(
-  sampleCases(4, [
+  sampleCases(7, [
     ["simulate", [pair, { nodes: "3" }, SHORT]],
     ["solve", [pair]],
     ["stack", [file("stack/web-and-database-tiers"), {}, SHORT]],

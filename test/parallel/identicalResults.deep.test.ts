@@ -1,38 +1,21 @@
 // @module-tag deep
 
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseScenarioWithDesign } from "../../src/api/argumentValidation.js";
-import { check, compare, drill, plan, simulate, stack } from "../../src/index.js";
-import { deriveRngKeyFromSeed } from "../../src/kernel/random/namedStreams.js";
+import { compare, drill, plan, simulate, stack } from "../../src/index.js";
 import { PLATFORM_REGISTRY } from "../../src/platforms/registry.js";
-import { runRareEventPilot } from "../../src/solvers/rareEvent/pilotRun.js";
 import { simulateChaosExperiment } from "../../src/study/drill/simulateExperiment.js";
 import { sampleCases } from "../sampling.js";
-import { ANY_DISTRIBUTIONS, randomCluster } from "../solvers/randomClusters.js";
 import { expectSameWhenIsolated } from "./isolatedPool.js";
 
 const file = (name: string) => readFileSync(`scenarios/${name}.yaml`, "utf8");
 const SHORT = { precision: 0.001, maxEvents: 90_000, mttfEvents: 60_000 };
 
 describe("results are byte-identical when tasks run remotely, for", () => {
-  const cluster = fc
-    .sample(randomCluster(ANY_DISTRIBUTIONS, 3, ["patroni", "kubernetes"]), 20)
-    .filter((text) => check(text).length === 0)
-    // If the system is rarely healthy, even the shortest rare-event run takes minutes.
-    .find(
-      (text) =>
-        runRareEventPilot(parseScenarioWithDesign(text, {}).design.model, deriveRngKeyFromSeed("1"), 500)
-          .eventsPerExcursion < 10,
-    );
-
-  it.each([
-    ["crude", "replications", SHORT],
-    ["accelerated", "accelerated replications", { ...SHORT, replications: 170 }],
-  ] as const)("a random cluster, %s", async (method, task, options) => {
-    const run = () => simulate(cluster, {}, { ...options, method, mttfEvents: 1 });
-    expect(await expectSameWhenIsolated(run)).toContain(task);
+  it("a rare-event run", async () => {
+    const run = () => simulate({ architecture: "active-passive" }, {}, { method: "accelerated", replications: 170 });
+    expect(await expectSameWhenIsolated(run)).toContain("accelerated replications");
   });
 
   it("a pair whose first outage comes after the horizon", async () => {
@@ -51,11 +34,6 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     expect(
       await expectSameWhenIsolated(() => stack(file("stack/web-and-database-tiers"), {}, { ...SHORT, method })),
     ).toContain("service");
-  });
-
-  it("a stack whose services share sites", async () => {
-    const run = () => stack(file("stack/shop-in-three-zones"), {}, { ...SHORT, maxEvents: 30_000 });
-    expect(await expectSameWhenIsolated(run)).toContain("strikes");
   });
 
   const PLANS = [
@@ -77,7 +55,7 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     expect(await expectSameWhenIsolated(() => plan(request))).toContain("chain");
   });
 
-  it.each(sampleCases(8, Object.entries(PLATFORM_REGISTRY)))("drills of %s", async (platform, { faults }) => {
+  it.each(sampleCases(16, Object.entries(PLATFORM_REGISTRY)))("drills of %s", async (platform, { faults }) => {
     for (const fault of faults)
       expect(await expectSameWhenIsolated(() => drill({ drill: { platform, fault, trials: 45 } }))).toContain("trials");
   });

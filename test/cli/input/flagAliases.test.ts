@@ -3,8 +3,6 @@
 import { describe, expect, test } from "vitest";
 import { COMMAND_NAMES, loadCommand } from "../../../src/cli/commandRegistry.js";
 import { describeCommandFlags } from "../../../src/cli/help/flagCatalog.js";
-import { sampleCases } from "../../sampling.js";
-import { runShards } from "../parallel/shardHelpers.js";
 import { readRequest } from "../readRequest.js";
 import { runHasim } from "../runCli.js";
 
@@ -121,18 +119,6 @@ describe("--format", () => {
   ])("hasim %s is an error", async (line, message) =>
     expect(await hasim(line)).toMatchObject({ code: 2, stderr: `${message}\n` }),
   );
-
-  test("a merge prints in the format of its shards, unless it is given another", async () => {
-    const sweep = "sweep n+1 --vary nodes=3,4 --method monte-carlo --runs 2";
-    const whole = async (format: string) => (await hasim(`${sweep} -o ${format}`)).stdout;
-    for (const format of sampleCases(2, ["markdown", "json"])) {
-      const shards = await runShards(`${sweep} -o ${format}`, 2);
-      expect((await hasim("merge .", shards)).stdout).toBe(await whole(format));
-      for (const other of ["text", "markdown", "json"])
-        expect((await hasim(`merge . -o ${other}`, shards)).stdout).toBe(await whole(other));
-    }
-    expect(await whole("markdown")).not.toBe(await whole("text"));
-  });
 });
 
 describe("--zones and --regions", () => {

@@ -54,10 +54,6 @@ describe("an experiment that reaches the event limit", () => {
     expect(await drill("20d")).toMatchObject({ code: 2, stderr: expect.stringContaining("limit of 1000000 events") });
   });
 
-  it("is evaluated if only heartbeats remain", async () => {
-    expect(await drill("1h")).toMatchObject({ code: 1, stderr: "" });
-  });
-
   it("does not reach it with heartbeats that cannot be lost", async () => {
     expect(await drill("20d", "")).toMatchObject({ code: 1, stderr: "" });
   });

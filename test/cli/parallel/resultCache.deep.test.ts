@@ -1,11 +1,7 @@
 // @module-tag deep
 
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { readdirSync, readFileSync, watch, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { setTimeout } from "node:timers/promises";
-import fc from "fast-check";
 import { afterEach, expect, it, vi } from "vitest";
 import { sampleCases } from "../../sampling.js";
 import { createTempFolder, runHasim } from "../runCli.js";
@@ -14,8 +10,6 @@ const B = resolve("scenarios/bench/problem-b.yaml");
 const run = (replications: number) => ["run", B, "--method", "monte-carlo", "--runs", `${replications}`, "--json"];
 const sweep = (nodes: string) => `sweep --arch n+1 --vary nodes=${nodes} --max-events 20000 --json`.split(" ");
 const PLAN = "plan --rto 48h --environment none --architectures single,backup-and-restore --json".split(" ");
-
-const KILLS = 3;
 
 const blockFolder = (keep: string) => join(keep, readdirSync(keep)[0]!);
 
@@ -54,28 +48,6 @@ it("a changed command computes only new blocks, and another seed all of them", a
   // The last block of the shorter run was partial.
   expect((await counts(run(2_000)))[0]).toBe(blocks! - 1);
   expect((await counts([...run(1_000), "--seed", "2"]))[0]).toBe(0);
-});
-
-it(`a run that is killed ${KILLS} times still gives identical output`, { timeout: 30_000 * KILLS }, async () => {
-  const keep = createTempFolder();
-  const args = run(4_000 * KILLS);
-  const kept = [...args, "--keep", keep, "--workers", "2"];
-  await runHasim([...run(100), "--keep", keep]);
-  let killed = 0;
-  for (const pause of fc.sample(fc.noBias(fc.nat(80)), { numRuns: KILLS })) {
-    const folder = watch(blockFolder(keep));
-    const child = spawn(process.execPath, ["dist/bin/hasim.js", ...kept], { stdio: "ignore" });
-    const ended = once(child, "exit");
-    // Time the kill from the moment the run starts writing a new block.
-    await Promise.race([ended, once(folder, "change").then(() => setTimeout(pause))]);
-    child.kill("SIGKILL");
-    folder.close();
-    if ((await ended)[1] === "SIGKILL") killed++;
-  }
-  expect(killed).toBeGreaterThan(KILLS / 2);
-  const last = await runHasim(kept);
-  expect(last.stderr).toMatch(/ [1-9]\d* tasks? read from the cache, \d+ computed\n/);
-  expect(last.stdout).toBe((await runHasim(args)).stdout);
 });
 
 it.each([

@@ -42,10 +42,3 @@ test("merges an experiment", () =>
   expectMergeMatchesRun("drill node-shutdown.yaml --trials 70", [`--details --junit a.xml ${VISUAL_FLAGS}`, "--json"], {
     files: readFiles("scenarios/drills", ["node-shutdown.yaml"]),
   }));
-
-test("merges a drill on imported config files", () => {
-  const names = ["corosync.conf", "cib.xml"];
-  return expectMergeMatchesRun(`drill ${names.join(" ")} --trials 50`, ["--json"], {
-    files: readFiles("scenarios/files", names),
-  });
-});

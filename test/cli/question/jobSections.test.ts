@@ -35,7 +35,7 @@ function withSubject(job: string, subject?: string): string {
 describe("a question with a section for each job", () => {
   const PRICE = "--downtime-cost $500/h";
   it.each(
-    sampleCases(3, [
+    sampleCases(6, [
       ["run", undefined, `design.yaml ${PRICE}`],
       ["compare", undefined, `single.yaml pair.yaml ${PRICE}`],
       ["compare", "architectures", `--arch single,quorum ${PRICE}`],

@@ -75,7 +75,7 @@ describe("a valid flag", { timeout: 600_000 }, () => {
   const questions = QUESTIONS.filter(([job, first]) => job !== "plan" || first.endsWith(".csv"));
   it.each(
     sampleCases(
-      11,
+      questions.length,
       questions.map((question) => [question.join(" "), question]),
     ),
   )("still works beside an unrelated one: %s", async (_, question) => {

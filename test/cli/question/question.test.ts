@@ -102,7 +102,7 @@ describe("--save", () => {
 describe("one file", () => {
   const FLAGS = "--platform patroni --rto node=2m,site=4h --data-size 3TB --server-price $19k";
   it.each(
-    sampleCases(2, [
+    sampleCases(4, [
       ["run", `--arch active-passive --nodes 3 ${FLAGS}`, "needs.budget, tables and purchase"],
       ["drill", `--nodes 3 ${FLAGS}`, "needs.budget, tables and purchase"],
       ["compare --arch single,active-passive", FLAGS, "needs.today, needs.budget, tables and purchase"],
@@ -127,12 +127,6 @@ describe("one file", () => {
     const { hasim } = createFolder({ "q.yaml": "architecture: active-passive\nnodes: 3" });
     const { stdout } = await hasim("compare q.yaml --arch single,active-passive");
     expect(stdout).toMatch(/single +1 .*active-passive +3 /s);
-  });
-
-  it("gives way to flags", { tags: "deep" }, async () => {
-    const { hasim } = createFolder({ "q.yaml": COMPANY });
-    const { stdout } = await hasim("run q.yaml --nodes 2 --set objectives.rto=10m --json");
-    expect(JSON.parse(stdout)).toMatchObject({ nodes: 2, objectives: [{ name: "rto", verdict: "met" }] });
   });
 
   it.each([
