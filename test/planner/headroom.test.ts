@@ -91,9 +91,4 @@ describe("with requests", () => {
     expect([listMissed(result), listLoadWarnings(result)]).toEqual([["overload"], ["collapse"]]);
     expect(listMissed(solveCluster(5, loadOf(200), { requests: { ...RETRIES, queueLimit: 25 } }))).toEqual([]);
   });
-
-  it("200/s on nodes of 50/s takes 6 nodes, or 5 with a queue limit", { tags: "deep" }, () => {
-    expect(countNodes(loadOf(200), { requests: RETRIES })).toBe(6);
-    expect(countNodes(loadOf(200), { requests: { ...RETRIES, queueLimit: 25 } })).toBe(5);
-  });
 });

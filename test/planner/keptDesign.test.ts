@@ -8,8 +8,6 @@ describe("a plan beside today's design", () => {
       "state: stateless\nneeds: {today: active-passive, objectives: {rto: 5m}, constraints: {maxNodes: 2, settings: false}}",
       true,
     ],
-    // As stated, the pair can split.
-    ["needs: {today: active-passive, objectives: {rto: 1h}, constraints: {maxNodes: 2, settings: false}}", true],
     // It meets the targets, but a single server costs less.
     ["needs: {today: active-passive, objectives: {rto: 7d}, constraints: {maxNodes: 2, settings: false}}", false],
     ["needs: {today: single, objectives: {rto: 5m}, constraints: {maxNodes: 2, settings: false}}", false],

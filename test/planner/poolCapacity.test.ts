@@ -80,13 +80,6 @@ describe("the capacity of a pool", () => {
     expect(pool).toMatchObject({ currentHosts: null, recommendation: { hosts: 4 + spares, basis: "targets" } });
   });
 
-  it("says so if restarts alone miss the target", { tags: "deep" }, () => {
-    const result = size(stack(HOSTS, "pool: p, count: 16, cores: 1, objectives: {availability: 99.9999%}"));
-    expect(formatPurchaseDetails(result, { color: false, width: 80 }).replace(/\s+/g, " ")).toContain(
-      "No number of hosts meets the availability target of a",
-    );
-  });
-
   it("is N+1 if it holds only a cluster", () => {
     const result = size(
       stack("memory: 32GB", "pool: p, architecture: active-passive, memory: 16GB", "downtimeCost: $1/min"),

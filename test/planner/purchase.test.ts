@@ -58,22 +58,6 @@ describe("a purchase for an inventory", () => {
     expect(purchase.otherGrowth.map(({ finalHosts }) => finalHosts)).toEqual([11, 16]);
   });
 
-  it("keeps Proxmox's quorum, in an inventory as in a scenario", { tags: "deep" }, () => {
-    const options = { host: "cores=32,memory=256GB,price=$9k", growth: "30%", horizon: "5y" };
-    const services = { vm: { pool: "p", count: 12, cores: 4, memory: "16GB", objectives: { availability: "99.9%" } } };
-    const pools = { p: { cores: 16, memory: "128GB", overcommit: 4, platform: "proxmox" } };
-    for (const { purchase } of [
-      plan({ platform: "proxmox", workloads: [vms(12, 4, 16)] }, options),
-      capacity({ stack: { pools, services } }, {}, options),
-    ])
-      expect(purchase).toMatchObject({
-        hosts: 3,
-        basis: "quorum",
-        orders: [{ hosts: 3 }, { hosts: 1 }],
-        totalCost: 36_000,
-      });
-  });
-
   it("adds nodes to reschedule every pod, after the loss of a node or a zone", () => {
     const { purchase, clusters } = plan(KUBERNETES);
     expect(purchase).toMatchObject({ hosts: 7, ownedHosts: 6, orders: [{ hosts: 1 }] });

@@ -52,7 +52,7 @@ describe("every stateful candidate is safe", () => {
     if (simulated.includes(name)) for (const candidate of candidates) expectOneWriter(candidate);
   });
 
-  it("a pair without safeguards does have split brains in the same test", () => {
+  it("a pair without safeguards does have split brains in the same test", { tags: "deep" }, () => {
     expect(runWithPartitions(findPair("", "safeguards: {waive: [fencing]}").out).splitBrains).toBeGreaterThan(1);
   });
 });
@@ -124,7 +124,7 @@ describe("safeguards", () => {
     expectSafeguards(findPair("environment: none", "safeguards: {required: true}"));
   });
 
-  it("are listed as changes to an existing cluster", () => {
+  it("are listed as changes to an existing cluster", { tags: "deep" }, () => {
     const { options } = cachedPlan(buildRequest("single", "", "today: {architecture: single}"), REQUIRED);
     expect(options.find(({ is }) => is.includes("today"))!.changes).toEqual([
       "provide RAID storage, a daily backup and an off-site backup copy",
@@ -133,7 +133,7 @@ describe("safeguards", () => {
 });
 
 describe("a waived safeguard", () => {
-  it("is left out, and its risk is named in every output", () => {
+  it("is left out, and its risk is named in every output", { tags: "deep" }, () => {
     const result = cachedPlan(buildRequest("active-passive", "", "", "maxNodes: 2"), {
       ...REQUIRED,
       "needs.safeguards.waive": "[witness, backup]",

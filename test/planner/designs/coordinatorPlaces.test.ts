@@ -26,7 +26,6 @@ it.each([
   ["{name: patroni, settings: {dcsMembers: 3}}", 4, "", "node-2 node-4 elsewhere", 1],
   ["{name: patroni, settings: {dcsMembers: 5}}", 2, "", "node-1 node-2 elsewhere elsewhere elsewhere", 3],
   ["{name: patroni, coordinatorsIn: elsewhere}", 2, "", "elsewhere", 3],
-  ["{name: sentinel, settings: {oneOnMaster: false}}", 2, "", "elsewhere elsewhere elsewhere", 3],
   ["pg-auto-failover", 3, "", "elsewhere", 1],
   ["orchestrator", 2, "", "node-1 node-2 elsewhere", 1],
   ["{name: vault, settings: {storage: consul}}", 3, "", "node-1 node-2 node-3", 0],

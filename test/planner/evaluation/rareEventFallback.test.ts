@@ -17,7 +17,9 @@ manualRecovery: {exponential: 1h}
 crews: 2
 needs: {services: [{demand: 4000/s, capacityPerNode: 1500/s, maxUtilization: 100%}], constraints: {architectures: [active-active], maxNodes: 4}}`;
 
-test("outages too rare for a few thousand simulated years use rare-event simulation, which does not miss the long ones", () => {
+test("outages too rare for a few thousand simulated years use rare-event simulation, which does not miss the long ones", {
+  tags: "deep",
+}, () => {
   const context = parsePlanRequest({
     text: POOL,
     fileName: "x.yaml",

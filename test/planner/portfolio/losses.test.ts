@@ -1,3 +1,4 @@
+// @module-tag deep
 import { expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
 import { listCurveProblems } from "../../corpus/laws/lossCurve.js";

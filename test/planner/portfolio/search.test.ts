@@ -141,7 +141,7 @@ describe("up to five applications", () => {
   });
 });
 
-it("bounds how much better a plan for many applications could be", () => {
+it("bounds how much better a plan for many applications could be", { tags: "deep" }, () => {
   const problem = generateProblem(1, 40);
   const { best, lowerBound } = searchPlans([problem], { weighsLoss: true, budget: Infinity });
   const random = seedrandom("neighbors");

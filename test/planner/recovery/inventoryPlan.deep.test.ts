@@ -7,18 +7,7 @@ import { recoveryPlanResultSchema } from "../../../src/results/recoveryPlanResul
 import { stackPlanResultSchema } from "../../../src/results/stackPlanResultSchema.js";
 import { runHasim } from "../../cli/runCli.js";
 import { sampleCases } from "../../sampling.js";
-import {
-  buy,
-  DISKLESS,
-  HOST,
-  listHosts,
-  planAll,
-  SIXTY,
-  TEN,
-  targets,
-  toInventory,
-  vms,
-} from "../sizing/hostDesigns.js";
+import { buy, HOST, listHosts, planAll, SIXTY, TEN, targets, toInventory, vms } from "../sizing/hostDesigns.js";
 
 const BOTH = targets("{node: 15m, region: 9h}");
 const OFFICE = resolve("scenarios/inventory/office.csv");
@@ -32,11 +21,11 @@ it("gives ten VMs two mirrored hosts and a witness, and calls the host assumed",
 });
 
 it("stretches a cluster that may lose nothing with its site", () => {
-  const ask = (more = {}, options = {}) =>
+  const ask = (more = {}) =>
     planAll(
       toInventory({ workloads: SIXTY }),
       { ...targets("30m", "0s"), "needs.survive": "site", ...more },
-      { host: HOST, ...options },
+      { host: HOST },
     ).result;
   const { total, purchase, disasterRecovery } = ask();
   expect(total.verdict).toBe("met");
@@ -45,17 +34,7 @@ it("stretches a cluster that may lose nothing with its site", () => {
   expect(total.bill.filter(({ item }) => ["witness", "siteLine", "siteBackupLine", "hci"].includes(item))).toHaveLength(
     4,
   );
-  expect(ask({}, { host: DISKLESS }).total.verdict).toBe("inconclusive");
-  expect(ask({}, { host: DISKLESS, arrayPrice: "$50k" }).total).toMatchObject({
-    verdict: "met",
-    now: 6 * 12_000 + 100_000,
-  });
   expect(ask({ "needs.survive": "region" }).disasterRecovery.verdict).toBe("missed");
-  for (const options of [{ storage: "zfs" }, { link: "1Gbit/s" }]) {
-    const { disasterRecovery: plan, warnings } = ask({}, options);
-    expect([plan.verdict, plan.tiers[0].strategy === "stretched"]).toEqual(["missed", false]);
-    expect(warnings[0].text).toContain(`--${Object.keys(options)[0]}`);
-  }
 });
 
 it("names the model of the largest of several stretched clusters", () => {

@@ -19,7 +19,9 @@ async function plan(args) {
   return { code, ...JSON.parse(stdout) };
 }
 
-it("buys a recovery that avoids more than it costs, and counts what is left in the total", async () => {
+it("buys a recovery that avoids more than it costs, and counts what is left in the total", {
+  tags: "deep",
+}, async () => {
   const { answer, recommendation, disasterRecovery } = await plan(`app.yaml ${PRICE}`);
   const { costPerYear, expectedLossPerYear, today } = disasterRecovery.portfolio;
   expect(disasterRecovery).toMatchObject({ isOnlyPriced: true, lostPlace: "site", place: "cloud" });

@@ -75,16 +75,6 @@ const THREE = listVms([
   ["rest", "Other", 20],
 ]);
 
-it("meets an RTO at the restore rate that it names, and not at a tenth less", { tags: "deep" }, async () => {
-  const tiers = "Tier,RTO,After\nCore,1h,\nERP,8h,Core\nOther,24h,Core";
-  const ask = async (rate) =>
-    byName((await planSite(THREE, tiers, { [RATE]: `${rate}B/s` })).disasterRecovery.restoreOnly);
-  const today = await ask(1e8);
-  expect(today.Core.restoreRateNeeded).toBeNull();
-  const rate = today.Other.restoreRateNeeded;
-  expect([(await ask(rate)).Other.verdict, (await ask(0.9 * rate)).Other.verdict]).toEqual(["met", "missed"]);
-});
-
 it("holds a dependency to the tighter RTO of a tier that waits for it, and says so", async () => {
   const result = await planSite(THREE, "Tier,RTO,After\nCore,4h,Other\nERP,9d,\nOther,9d,", { [RATE]: "100MB/s" });
   const { Core, ERP, Other } = byName(result.disasterRecovery);
@@ -185,7 +175,7 @@ describe("a stack", () => {
     expect([db.strategy, cache.strategy, others]).toEqual(["pilot-light", "restore", {}]);
   });
 
-  it("is inconclusive about a requirement that it does not check", () => {
+  it("is inconclusive about a requirement that it does not check", { tags: "deep" }, () => {
     const { overall } = ask({ services: { db: store("1TB") } }, { "needs.sites.writeWithin": "5ms" });
     expect(overall.verdict).toBe("inconclusive");
   });

@@ -66,7 +66,7 @@ describe("an estate that is too large for one cluster", () => {
     expect([purchase.hosts, purchase.orders[0].hosts]).toEqual([106, 5]);
   });
 
-  it("is inconclusive if one VM alone takes too many hosts", () => {
+  it("is inconclusive if one VM alone takes too many hosts", { tags: "deep" }, () => {
     const outcome = size([vms(1, 4, 16, 100_000), ...TEN], { storage: "s2d" });
     expect([outcome.areTargetsMet, outcome.result.purchase.split]).toEqual([false, undefined]);
     expect(listUnchecked(outcome)).toEqual([expect.stringContaining("at most 16")]);

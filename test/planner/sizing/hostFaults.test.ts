@@ -52,7 +52,7 @@ it.each(["5m", "1h"])("the drill has the rows and the verdict of the purchase, w
   expect(drilled.code).toBe(rto === "5m" ? 1 : 0);
 });
 
-it("the exported hosts have the same outcomes and times, apart from their storage", async () => {
+it("the exported hosts have the same outcomes and times, apart from their storage", { tags: "deep" }, async () => {
   const folder = createTempFolder();
   const { purchase } = await ask(`capacity vms.csv ${HOST} --platform proxmox --zones 2 --out p.yaml`, folder);
   const { failureTable } = await ask("drill p.yaml --fault all", undefined, {

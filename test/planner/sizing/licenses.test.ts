@@ -127,7 +127,7 @@ describe("--license", () => {
   });
 });
 
-describe("a list of platforms", () => {
+describe("a list of platforms", { tags: "deep" }, () => {
   const rows = [LINUX, "w,40,2,4,Windows Server 2022,"];
 
   it("gives each the purchase that it gets by itself, the cheapest first", async () => {

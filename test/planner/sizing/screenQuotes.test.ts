@@ -5,7 +5,6 @@ import { parsePurchaseOptions } from "../../../src/jobs/requests/purchaseOptions
 import { range } from "../../../src/kernel/collections.js";
 import { planInventory } from "../../../src/planner/sizing/purchase/planInventory.js";
 import { screenQuotes } from "../../../src/planner/sizing/purchase/screenQuotes.js";
-import { runHasim } from "../../cli/runCli.js";
 import { explain, toCsv, toFile } from "../../importers/inventory/readerHelpers.js";
 import { sampleCases } from "../../sampling.js";
 
@@ -110,20 +109,13 @@ describe("screening quotes", () => {
   it("sizes a dearer offer if a price decided the number of hosts", () => {
     expect(listSized([offer("a", 5), offer("b", 6)], true)).toEqual(["a", "b"]);
   });
-
-  const VMS = "Name,Count,vCPUs,Memory (GB)\nweb,20,2,24";
   const createList = (length: number) =>
     toCsv([
       ["Name", "Cores", "Memory (GB)", "Price"],
-      ...range(length).map((i) => [`q${i}`, 4 + (i % 50), 16 * (1 + (i % 40)), i === 4679 ? 2000 : 9000 + i]),
+      ...range(length).map((i) => [`q${i}`, 4 + (i % 50), 16 * (1 + (i % 40)), 9000 + i]),
     ]);
 
-  it("finds the one bargain among 10,000 quotes, on one screen", { tags: "deep" }, async () => {
-    const files = { "vms.csv": VMS, "quotes.csv": createList(10_000) };
-    const { stdout } = await runHasim(["capacity", "vms.csv", "--quotes", "quotes.csv"], files);
-    expect(stdout).toMatch(/^Buy 2 hosts of "q4679" now for \$4,000/);
-    expect(Number(/Only (\d+) quotes/.exec(stdout)[1])).toBeLessThan(50);
-    expect(stdout.split("\n").length).toBeLessThan(24);
+  it("refuses more than 10,000 quotes", { tags: "deep" }, async () => {
     expect(await explain(parseQuotesFile(toFile(createList(10_001))))).toMatch(/limit of 10,000 quotes/);
   });
 

@@ -169,7 +169,9 @@ it("the nodes for a latency target follow the load that is sized, and not the sc
   expect(count(800, 800)).toBeGreaterThan(count(400, 400));
 });
 
-it("the hosts for a recovery have room for VMs of unknown size, as if they were average", async () => {
+it("the hosts for a recovery have room for VMs of unknown size, as if they were average", {
+  tags: "deep",
+}, async () => {
   const countHosts = async (size: string) => {
     const vms = `Name,Count,vCPUs,Memory (GB),Disk (GB)\na,200,8,64,1\nb,100,${size},1`;
     return (await planSite(vms, undefined, { "objectives.rto": "30d" })).disasterRecovery.hosts;

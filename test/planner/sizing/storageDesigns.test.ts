@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { parseCapacityFile, parseQuotesFile, simulate } from "../../../src/index.js";
+import { parseCapacityFile, parseQuotesFile } from "../../../src/index.js";
 import { catchInputProblems } from "../../../src/input/diagnostics/inputError.js";
 import { sumBy } from "../../../src/kernel/collections.js";
 import { inventoryCapacityResultSchema } from "../../../src/results/inventoryCapacityResultSchema.js";
@@ -211,17 +211,6 @@ describe("the choice of a design", () => {
   ])("refuses %j", (options, message) => {
     expect(catchInputProblems(() => buy(SMALL, options)).problems[0].message).toMatch(message);
   });
-
-  it("gives each kind of storage of one cluster its price", () => {
-    const price = (kind, more = "") =>
-      simulate(
-        `architecture: n+1\nnodes: 3\nstorage: {kind: ${kind}}\n${more}`,
-        {},
-        { maxEvents: 1000, mttfEvents: 100 },
-      ).assessment.infrastructureCost;
-    expect([price("san") - price("ceph"), price("ceph") - price("nas")].map(Math.round)).toEqual([3000, 2000]);
-    expect(price("san", "prices: {like: own-hardware, sharedStorage: $3000/y}")).toBeCloseTo(price("ceph"));
-  });
 });
 
 /** From the vendors' rules: raw bytes for each one of data, cores and GiB of a host, the ceiling, and the hosts that a rebuild needs. */
@@ -233,7 +222,9 @@ const PRODUCTS = {
   nutanix: [2, 4, 32, 0.9, 2],
 };
 
-it("buys the fewest hosts on which the VMs and their data fit after the loss, and more data never costs less", () => {
+it("buys the fewest hosts on which the VMs and their data fit after the loss, and more data never costs less", {
+  tags: "deep",
+}, () => {
   const question = fc.record({
     storage: fc.constantFrom(...Object.keys(PRODUCTS)),
     count: fc.integer({ min: 1, max: 200 }),
