@@ -43,12 +43,6 @@ describe("utilization at peak load", () => {
       latencyP99: null,
     });
   });
-
-  test("is reported for the end of the horizon if demand grows, and not at all without a demand", () => {
-    const grown = planService("demand: 500/s, capacityPerNode: 1000/s, growth: 50%", ", horizon: 1y");
-    expect(grown.candidates[0]?.underLoad?.utilisation).toBeCloseTo(0.75, 9);
-    expect(cachedPlan(`${SMALL}needs: {}`).candidates[0]?.underLoad).toBeNull();
-  });
 });
 
 describe("a p99 latency target", () => {

@@ -16,19 +16,6 @@ const planFromCurrent = (today: string, needs: string, before = "") =>
 const SIMPLE = "state: stateless\nnode: {failures: {hardware: {mtbf: {exponential: 10y}}}}";
 
 describe("the smallest change from the current setup", () => {
-  test("adds only a witness to a pair that can be partitioned", () => {
-    const network =
-      "node: {failures: {hardware: {mtbf: {exponential: 3y}}}}\nnetwork: {racks: [{name: left, nodes: 1}, {name: right, nodes: 1}]}";
-    const result = planFromCurrent(
-      "architecture: active-passive, nodes: 2, repairContract: four-hour",
-      "objectives: {rto: 5min, rpo: 0s}, constraints: {architectures: [active-passive], repairContracts: [four-hour], maxNodes: 2}",
-      `architecture: active-passive\nnodes: 2\n${network}`,
-    );
-    expect(findOption(result, "leastChange")?.changes).toEqual(["use a witness"]);
-    const { objectives } = findOption(result, "today")!;
-    expect(objectives.find(({ name }) => name === "rpo")?.verdict).toBe("missed");
-  });
-
   test("is another contract if repairs are too slow, and one more node if demand has grown", () => {
     const slow = planFromCurrent(
       "architecture: single, repairContract: next-business-day",

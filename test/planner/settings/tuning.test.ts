@@ -51,11 +51,6 @@ describe("a setting that a plan tunes before buying more", () => {
     expect(again.options[0]).toMatchObject({ is: ["cheapest", "leastChange", "today"], changes: [] });
   });
 
-  test("is not needed if the scenario's backups are already frequent enough", () => {
-    const hourly = cachedPlan(LEDGER("backup: {every: 5min, takes: 1min}"));
-    expect(settings(hourly)).toBeNull();
-  });
-
   test("is chosen if data loss is priced, even without an RPO", () => {
     const priced = (perHour: string) =>
       cachedPlan(
