@@ -64,7 +64,11 @@ describe.each(releases)("files that %s stored", (release) => {
   );
 
   it.each(listStored("recovery-plan.json", "applications-plan.json"))("%s opens with all its content", (name) => {
-    expect(recoveryPlanResultSchema.parse(migrateResult("recoveryPlan", parse(name)))).toMatchObject(parse(name));
+    const migrated = migrateResult("recoveryPlan", parse(name));
+    // The front ends add `answer`, so it is no part of the schema.
+    const { answer, ...stored } = parse(name);
+    expect(recoveryPlanResultSchema.parse(migrated)).toMatchObject(stored);
+    expect(migrated.answer).toEqual(answer);
   });
 
   // Planning takes seconds, so today's plan is made once. The lines of commands.txt test the flag --diff itself.

@@ -56,12 +56,12 @@ describe("a sweep of many points", () => {
     for (const text of [">crews 6<", ">crews 7<", "Only 10 of 100 lines are shown"]) expect(svg).toContain(text);
   });
 
-  it("has a row for every point, and abridged facts", () => {
-    const sweep = grid(20, 20);
-    expect(formatSweepText(sweep, STYLE).match(/^ +\d+ +\d+ /gm)).toHaveLength(400);
-    expect(formatSweepCsv(sweep).match(/^\d+,\d+,/gm)).toHaveLength(400);
+  it("has a row for every point, and abridged facts", { tags: "deep" }, () => {
+    const sweep = grid(100, 100);
+    expect(formatSweepText(sweep, STYLE).match(/^ +\d+ +\d+ /gm)).toHaveLength(10_000);
+    expect(formatSweepCsv(sweep).match(/^\d+,\d+,/gm)).toHaveLength(10_000);
     expect(buildSweepReport(sweep).firstPage).toContainEqual(
-      table(["nodes", "crews"].map((name) => [name, "1, 2, 3 and 17 more"])),
+      table(["nodes", "crews"].map((name) => [name, "1, 2, 3 and 97 more"])),
     );
   });
 });
