@@ -56,7 +56,7 @@ describe("a sweep of many points", () => {
     for (const text of [">crews 6<", ">crews 7<", "Only 10 of 100 lines are shown"]) expect(svg).toContain(text);
   });
 
-  it("has a row for every point, and abridged facts", { tags: "deep" }, () => {
+  it("has a row for every point, and abridged facts", () => {
     const sweep = grid(100, 100);
     expect(formatSweepText(sweep, STYLE).match(/^ +\d+ +\d+ /gm)).toHaveLength(10_000);
     expect(formatSweepCsv(sweep).match(/^\d+,\d+,/gm)).toHaveLength(10_000);
